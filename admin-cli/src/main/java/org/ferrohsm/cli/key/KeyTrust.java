@@ -15,7 +15,7 @@ import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -70,7 +70,7 @@ public final class KeyTrust extends Verb {
     /** The label of a public key says nothing about its owner. */
     private static String fingerprint(StoredKey key) {
         return key.keyClass() == Cko.CKO_PUBLIC_KEY && key.publicKeyInfo().length > 0
-                ? ", SHA-256 " + GovernedAction.fingerprint(key.publicKeyInfo()) + ","
+                ? ", SHA-256 " + KeyWording.fingerprint(key.publicKeyInfo()) + ","
                 : "";
     }
 }

@@ -19,7 +19,7 @@ import org.ferrohsm.client.Session;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.text.ShellCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -108,7 +108,7 @@ public final class KeyWrap extends Verb {
 
     private void report(StoredKey leaving, StoredKey wrappingKey) {
         String method = format.method(leaving, wrappingKey);
-        String fingerprint = GovernedAction.fingerprint(wrappingKey.publicKeyInfo());
+        String fingerprint = KeyWording.fingerprint(wrappingKey.publicKeyInfo());
         Map<String, Object> fields = leaving.fields();
         fields.put("method", method);
         fields.put("wrappingKeySha256", fingerprint);

@@ -22,7 +22,7 @@ import org.ferrohsm.core.admin.NamedKeyOperations.NamedKey;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.text.ShellCommand;
 import org.ferrohsm.crypto.mechanism.family.PublicKeyFile;
 
@@ -70,7 +70,7 @@ record PublicKeyImport(Invocation invocation, Hsm hsm, Token token, Session sess
     }
 
     private void report(StoredKey key, boolean isNew) {
-        String fingerprint = GovernedAction.fingerprint(key.publicKeyInfo());
+        String fingerprint = KeyWording.fingerprint(key.publicKeyInfo());
         List<String> lines = new ArrayList<>(List.of(
                 (isNew ? "Imported " : "The token already has ") + key.described()
                         + (key.usage().isEmpty() ? "" : ". It can " + String.join(" and ", key.usage())) + ".",

@@ -18,7 +18,7 @@ import org.ferrohsm.core.admin.ClientOperations.Identity;
 import org.ferrohsm.core.admin.ClientOperations.IdentityInfo;
 import org.ferrohsm.core.admin.JwtClaims;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.Registry.Rows;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
@@ -145,7 +145,7 @@ public final class IdentityClaims {
         }
         return wanted
                 + (theirs.equals(wanted) ? "" : " overlaps " + theirs.shown().name() + ", which")
-                + " belongs to the token " + GovernedAction.quoted(registry.label(holder.rows)) + ": choose another "
+                + " belongs to the token " + KeyWording.quoted(registry.label(holder.rows)) + ": choose another "
                 + (wanted.identity().kind() == Identity.Kind.JWT ? "audience" : "one") + ", or " + advice;
     }
 

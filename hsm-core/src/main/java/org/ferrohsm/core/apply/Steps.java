@@ -24,7 +24,7 @@ import org.ferrohsm.core.admin.WebhookFile;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.Changes;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.change.ChangeText;
 import org.ferrohsm.core.governance.change.Fields;
@@ -135,7 +135,7 @@ final class Steps implements Consumer<Changes.Writer>, AutoCloseable {
                     .orElse(tagsOf(copy));
             if (!ofCopy.containsAll(tags)) {
                 throw Fault.ACTION_PROHIBITED.because(
-                        "the key " + key.name() + " has the copy " + GovernedAction.quoted(copy)
+                        "the key " + key.name() + " has the copy " + KeyWording.quoted(copy)
                                 + ", which its rules would not cover: destroy that, or give it the same tags");
             }
         }

@@ -11,7 +11,7 @@ import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.Reason;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.named.KeyLookup;
 import org.ferrohsm.core.named.NamedKey;
 import org.ferrohsm.core.named.NamedKeys;
@@ -173,7 +173,7 @@ public record GroupFiles(NamedKeys named, SharedObjects objects, Links links) {
         }
         // A restored front may be a rotation behind, and so get an AFTER for a version that it does not have.
         if (group.kind() != Group.Kind.ROTATE && group.kind() != Group.Kind.AFTER) {
-            throw Reason.LABEL_TAKEN.because("a key with the label " + GovernedAction.quoted(group.label())
+            throw Reason.LABEL_TAKEN.because("a key with the label " + KeyWording.quoted(group.label())
                     + " exists: choose another label, or use --rotate or --split");
         }
         // Said now, so that the members do not move to an epoch that this front cannot store.
@@ -226,7 +226,7 @@ public record GroupFiles(NamedKeys named, SharedObjects objects, Links links) {
         List<HsmObject> copies = named.copiesOf(session, key);
         if (!copies.isEmpty()) {
             throw Fault.ACTION_PROHIBITED.because(
-                    "the key would stay whole in its copy " + GovernedAction.quoted(copies.get(0))
+                    "the key would stay whole in its copy " + KeyWording.quoted(copies.get(0))
                             + ": destroy its copies first, also in the archive and the trash");
         }
     }
@@ -248,7 +248,7 @@ public record GroupFiles(NamedKeys named, SharedObjects objects, Links links) {
         return NamedKey.read(session.access(), label)
                 .current()
                 .orElseThrow(() -> Fault.KEY_HANDLE_INVALID.because(
-                        "the token has no current key with the label " + GovernedAction.quoted(label)))
+                        "the token has no current key with the label " + KeyWording.quoted(label)))
                 .key();
     }
 

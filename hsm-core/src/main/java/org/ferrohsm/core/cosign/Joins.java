@@ -21,7 +21,7 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.named.Version;
 import org.ferrohsm.core.service.Gate;
@@ -187,7 +187,7 @@ public final class Joins {
                         .orElse(true);
         if (!free) {
             throw Reason.LABEL_TAKEN.because("the co-signer has another key with the label "
-                    + GovernedAction.quoted(group.label()) + ": rename or destroy that first");
+                    + KeyWording.quoted(group.label()) + ": rename or destroy that first");
         }
     }
 

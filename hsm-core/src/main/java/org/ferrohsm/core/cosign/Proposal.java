@@ -9,7 +9,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.CosignerOperations.Review;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.named.NamedKey;
 import org.ferrohsm.core.threshold.Card;
 import org.ferrohsm.core.threshold.Epoch;
@@ -116,8 +116,7 @@ record Proposal(Group group, String own, Optional<HsmObject> share, Optional<Gro
     }
 
     private static String rules(String label, String tags) {
-        return "the label " + GovernedAction.quoted(label) + " and "
-                + (tags.isEmpty() ? "no tags" : "the tags " + tags);
+        return "the label " + KeyWording.quoted(label) + " and " + (tags.isEmpty() ? "no tags" : "the tags " + tags);
     }
 
     /** A card that an epoch has dropped may be stolen, so it must be in every group that the token knows, and under the same name. */
@@ -199,7 +198,7 @@ record Proposal(Group group, String own, Optional<HsmObject> share, Optional<Gro
                         "Warning: the threshold changes from " + each.threshold() + " to " + group.threshold() + "."));
         held().filter(each -> group.kind() == Group.Kind.AFTER && !each.isAboutKeyOf(group))
                 .ifPresent(each -> warnings.add("Warning: this is ANOTHER KEY than this token's "
-                        + GovernedAction.quoted(group.label()) + ", and it becomes the newest version here."));
+                        + KeyWording.quoted(group.label()) + ", and it becomes the newest version here."));
         if (!hasSameRules()) {
             warnings.add("Warning: new shares get " + rules(group.label(), group.tags())
                     + ", but this token's share has " + presentRules().orElseThrow() + ".");

@@ -8,7 +8,7 @@ import org.ferrohsm.core.admin.FindingOperations.Level;
 import org.ferrohsm.core.admin.StoreOperations.BackupPlace;
 import org.ferrohsm.core.admin.StoreOperations.Unsaved;
 import org.ferrohsm.core.findings.Observation.Detail;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.token.BackupHistory;
 import org.ferrohsm.core.token.TokenDescription;
 import org.ferrohsm.core.token.Transactions;
@@ -41,7 +41,7 @@ final class BackupFindings {
                 .forEach(key -> examination
                         .warning(
                                 FindingKind.UNSAVED_KEYS,
-                                "no backup has the key " + GovernedAction.quoted(key.label()) + " (" + key.id()
+                                "no backup has the key " + KeyWording.quoted(key.label()) + " (" + key.id()
                                         + ") of the KMIP client " + key.client())
                         .about(key.id().toString())
                         .command(CREATE)

@@ -15,7 +15,7 @@ import org.ferrohsm.core.admin.NamedKeyOperations.OpenPgpExpiry;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.findings.Observation.Detail;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.overview.CertificateSurvey;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Session;
@@ -70,8 +70,8 @@ final class CertificateFindings {
     }
 
     private static void certificate(Examination examination, CertificateSurvey.End end) {
-        String label = GovernedAction.quoted(end.label());
-        String subject = GovernedAction.quoted(end.subject());
+        String label = KeyWording.quoted(end.label());
+        String subject = KeyWording.quoted(end.subject());
         Deadline deadline = new Deadline(end.notAfter(), examination.now());
         String command = examination.command("cert import FILE");
         deadline.report(
@@ -109,7 +109,7 @@ final class CertificateFindings {
     static void revocationLists(Examination examination, TokenDescription token) {
         examination.runtime().clientServices().authorities().inUse(token.id()).stream()
                 .filter(ca -> ca.isNamed() || ca.unlisted() > 0 || ca.list().isPresent())
-                .forEach(ca -> list(examination, ca, "the revocation list of " + GovernedAction.quoted(ca.subject()))
+                .forEach(ca -> list(examination, ca, "the revocation list of " + KeyWording.quoted(ca.subject()))
                         .about(ca.id())
                         .advice(
                                 "sign one with `ferrohsm cert crl NAME`; if that version of the key is retired, replace its certificates")
@@ -127,7 +127,7 @@ final class CertificateFindings {
             examination
                     .warning(
                             FindingKind.REVOCATION_LIST,
-                            "the revocation list of " + GovernedAction.quoted(ca.subject()) + " has " + entries
+                            "the revocation list of " + KeyWording.quoted(ca.subject()) + " has " + entries
                                     + " of at most " + AuthorityOperations.MAX_ENTRIES + " entries")
                     .about(ca.id() + " size")
                     .advice("leave out the certificates that have ended with `" + command + "`, or move to a new CA")

@@ -17,7 +17,7 @@ import org.ferrohsm.core.admin.SignInFile;
 import org.ferrohsm.core.boot.ClientServices;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.findings.Observation.Detail;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.text.ShellCommand;
 import org.ferrohsm.core.token.TokenDescription;
 
@@ -92,7 +92,7 @@ final class ClientFindings {
                         examination,
                         FindingKind.CREDENTIAL,
                         hasLater ? Level.URGENT : Level.ERROR,
-                        what + " of the client " + GovernedAction.quoted(end.client()))
+                        what + " of the client " + KeyWording.quoted(end.client()))
                 .about((end.client() + " " + form + " " + detail).strip())
                 .advice("replace it with `" + renewal + "`"
                         + (form == Form.JWT || form == Form.KMIP ? " or `ferrohsm apply FILE`" : "")
@@ -111,9 +111,9 @@ final class ClientFindings {
                         examination,
                         FindingKind.EVIDENCE,
                         Level.ERROR,
-                        "the last evidence of the client " + GovernedAction.quoted(end.client()))
+                        "the last evidence of the client " + KeyWording.quoted(end.client()))
                 .about(end.client())
-                .advice("add new evidence, or remove " + GovernedAction.quoted(end.name()))
+                .advice("add new evidence, or remove " + KeyWording.quoted(end.name()))
                 .command(examination.command("client evidence " + ShellCommand.quote(end.client()) + " --add FILE"))
                 .reveals(Detail.NAMES);
     }

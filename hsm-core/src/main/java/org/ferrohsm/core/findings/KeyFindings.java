@@ -10,7 +10,7 @@ import org.ferrohsm.core.attribute.CkDate;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.named.Version;
 import org.ferrohsm.core.profile.Rule;
 import org.ferrohsm.core.text.ShellCommand;
@@ -53,7 +53,7 @@ final class KeyFindings {
                                 examination,
                                 FindingKind.KEY_END,
                                 Level.URGENT,
-                                "the key " + GovernedAction.quoted(end.label))
+                                "the key " + KeyWording.quoted(end.label))
                         .about(end.label)
                         .advice(
                                 "after its CKA_END_DATE it only verifies, decrypts and unwraps: replace it, and retire it")

@@ -7,7 +7,7 @@ import org.ferrohsm.core.admin.FindingOperations.Level;
 import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.admin.ServiceOperations.SealState;
 import org.ferrohsm.core.findings.Observation.Detail;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.maintenance.SealService;
 
 /** Whether the store would open after a restart, and after the loss of one seal. */
@@ -22,7 +22,7 @@ final class SealFindings {
             seals.check().forEach(check -> examination.add(checked(check)));
         }
         for (SealState seal : seals.states()) {
-            String name = "the seal " + GovernedAction.quoted(seal.name());
+            String name = "the seal " + KeyWording.quoted(seal.name());
             if (seal.works()) {
                 seal.expires()
                         .ifPresent(end -> new Deadline(end, examination.now())

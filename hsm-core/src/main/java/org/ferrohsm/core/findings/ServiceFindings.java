@@ -7,7 +7,7 @@ import org.ferrohsm.core.admin.FindingOperations.Level;
 import org.ferrohsm.core.admin.FindingOperations.ServiceDeadline;
 import org.ferrohsm.core.admin.FindingOperations.ServicePart;
 import org.ferrohsm.core.findings.Observation.Detail;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 
 /** The deadlines of the files in a service's folder. The daemon cannot read those, so the service reports them. */
 final class ServiceFindings {
@@ -22,7 +22,7 @@ final class ServiceFindings {
                 .deadlines()
                 .ofServices(service -> examination.isThorough()
                         || service == examination.reader().application())) {
-            String name = GovernedAction.quoted(each.name());
+            String name = KeyWording.quoted(each.name());
             Deadline deadline = deadline(each, examination.now());
             Observation found = switch (each.part()) {
                 case CERTIFICATE, RENEWED_CERTIFICATE ->

@@ -9,7 +9,7 @@ import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.call.TokenInfo;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.findings.Observation.Detail;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.service.HealthService;
 import org.ferrohsm.core.token.Holder;
 import org.ferrohsm.core.token.Role;
@@ -50,7 +50,7 @@ final class TokenFindings {
                             FindingKind.TOKEN,
                             problem == null ? Level.OK : Level.ERROR,
                             problem == null
-                                    ? GovernedAction.quoted(token.label()) + ", " + token.objects() + " objects intact"
+                                    ? KeyWording.quoted(token.label()) + ", " + token.objects() + " objects intact"
                                     : problem)
                     .advice("restore the store from a backup; other tokens can still be used")
                     .command("ferrohsm backup restore PLACE")

@@ -6,7 +6,7 @@ import org.ferrohsm.core.governance.people.People;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 
 /**
- * What governs a token at a moment.
+ * The policy that is in force in a token at one moment.
  *
  * @param policy the policy
  * @param text the document as it was approved

@@ -39,8 +39,8 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
 /**
- * How a token comes under a policy and how that changes: the first approvers are enrolled freely, in a ceremony that the
- * first policy ends; from then on the policy's own quorum approves every change.
+ * The changes of a token's policy and approvers. The first approvers are enrolled without votes, until the first policy is applied.
+ * From then on, that policy's quorum approves every change.
  */
 public final class Administration {
     private static final String PEOPLE_PURPOSE = "ferrohsm-people-v1";
@@ -173,9 +173,9 @@ public final class Administration {
 
     static String enrolment(Approver approver, People before) {
         return "enrol " + approver.name() + ", a key of " + approver.person() + ", in "
-                + (approver.groups().isEmpty() ? "no group" : GovernedAction.some(approver.groups()))
-                + (approver.allow().isEmpty() ? "" : ", who is allowed " + GovernedAction.some(approver.allow()))
-                + (approver.accounts().isEmpty() ? "" : ", who asks as " + GovernedAction.some(approver.accounts()))
+                + (approver.groups().isEmpty() ? "no group" : KeyWording.some(approver.groups()))
+                + (approver.allow().isEmpty() ? "" : ", who is allowed " + KeyWording.some(approver.allow()))
+                + (approver.accounts().isEmpty() ? "" : ", who asks as " + KeyWording.some(approver.accounts()))
                 + ": " + Passkey.inWords(approver.key())
                 + before.named(approver.name())
                         .map(old -> old.hasKey(approver.key())
@@ -267,7 +267,7 @@ public final class Administration {
 
     private static GovernedAction action(
             UUID token, Requester requester, AuditAction action, GovernedOperation operation, String description) {
-        return new GovernedAction(token, requester, action, operation, null, null, null, null, description);
+        return GovernedAction.onToken(token, requester, action, operation, description);
     }
 
     /**

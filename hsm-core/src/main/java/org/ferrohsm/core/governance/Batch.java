@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Signatures that are approved together, by what they mean and not by the bytes that the key gets. The token computes both from the
- * same input.
+ * A set of signatures that are approved together, by their meaning and not by the bytes that the key gets. The token computes both
+ * from the same input.
  *
  * @param description what approvers read
  * @param parameters stands in the request for the mechanism's, so that no other call can spend its approval

@@ -16,7 +16,10 @@ import org.ferrohsm.crypto.object.VersionId;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.jspecify.annotations.Nullable;
 
-/** What a call says beside its data, as bytes that are the same for the same call of any program (docs/spec/approval.md). */
+/**
+ * The canonical encoding of a call's parameters, without its data. It is equal for equal calls of any program, and approvals are
+ * bound to it (docs/spec/approval.md).
+ */
 public final class CallBytes {
     private static final String PARAMETERS = "ferrohsm-approval-parameters-v1";
 

@@ -19,7 +19,7 @@ import org.ferrohsm.core.governance.approval.ShownText;
 import org.ferrohsm.core.governance.content.TbsCertificate;
 import org.ferrohsm.core.text.DistinguishedName;
 
-/** What an X.509 certificate says, for approvers. */
+/** The description of an X.509 certificate for approvers. */
 public final class CertificateWording {
     private static final int LONGEST = 1024;
     private static final List<String> USAGES = List.of(
@@ -45,7 +45,7 @@ public final class CertificateWording {
     /** All that verifiers usually go by, and the fingerprint. */
     public static String full(byte[] der) {
         return "the certificate " + parse(der).map(CertificateWording::content).orElse("that cannot be read")
-                + ", with the SHA-256 " + GovernedAction.fingerprint(der);
+                + ", with the SHA-256 " + KeyWording.fingerprint(der);
     }
 
     /** Enough to recognise it. */
@@ -55,7 +55,7 @@ public final class CertificateWording {
                         .map(each ->
                                 "of " + ShownText.quoted(DistinguishedName.text(each.getSubjectX500Principal())) + " ")
                         .orElse("")
-                + "with the SHA-256 " + GovernedAction.fingerprint(der);
+                + "with the SHA-256 " + KeyWording.fingerprint(der);
     }
 
     /** A name in quotes, whole unless it is far longer than any real one. */
@@ -68,7 +68,7 @@ public final class CertificateWording {
         return TbsCertificate.completed(data)
                 .flatMap(CertificateWording::parse)
                 .map(parsed -> "a certificate " + content(parsed) + ", for the public key with the SHA-256 "
-                        + GovernedAction.fingerprint(parsed.getPublicKey().getEncoded()));
+                        + KeyWording.fingerprint(parsed.getPublicKey().getEncoded()));
     }
 
     /** Empty if the bytes are no certificate. */
@@ -93,14 +93,14 @@ public final class CertificateWording {
             Collection<List<?>> names = certificate.getSubjectAlternativeNames();
             if (names != null) {
                 parts.add("also named "
-                        + GovernedAction.some(names.stream()
+                        + KeyWording.some(names.stream()
                                 .map(name -> name.get(1) instanceof String text
                                         ? ShownText.quoted(text, LONGEST)
                                         : "a name that is NOT SHOWN")
                                 .toList()));
             }
             List<String> uses = uses(certificate);
-            parts.add(uses.isEmpty() ? "for any use" : "for " + GovernedAction.some(uses));
+            parts.add(uses.isEmpty() ? "for any use" : "for " + KeyWording.some(uses));
         } catch (CertificateParsingException e) {
             parts.add("with extensions that cannot be read");
         }

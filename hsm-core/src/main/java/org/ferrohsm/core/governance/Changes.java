@@ -248,15 +248,11 @@ public final class Changes {
                     .map(account ->
                             new Requester(requestedBy.actor(), requestedBy.purpose(), requestedBy.session(), account))
                     .orElse(requestedBy);
-            return new GovernedAction(
+            return GovernedAction.onToken(
                     governanceState.token(),
                     requester,
                     AuditAction.CHANGE_APPLY,
                     GovernedOperation.CHANGE,
-                    null,
-                    null,
-                    null,
-                    null,
                     Grants.after(FirstPolicy.describe(change.summary(), slots, tx, governanceState), granted));
         }
 

@@ -29,8 +29,8 @@ import org.ferrohsm.store.api.StoreReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the modules have said about one deed. They are asked before the transaction, which would otherwise hold the lock of the whole
- * cluster while they run.
+ * The answers of a policy's modules about one operation. They are asked before the transaction, which would otherwise hold the lock
+ * of the whole cluster while they run.
  */
 final class Consultation {
     /** Where no module has been asked. */
@@ -54,7 +54,7 @@ final class Consultation {
      * Asks the modules in the order of their rules, until one denies.
      *
      * @param message null if the operation has none, or it was not kept
-     * @param newest the deed's key as it is now; null if the deed's own transaction checks that
+     * @param newest the operation's key as it is now; null if the operation's own transaction checks that
      */
     static Consultation of(
             Modules modules,

@@ -23,8 +23,8 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
 /**
- * How often keys have been used under rules that limit it. A count is that of a key's value, whichever object has it, and stays
- * when the last one is gone: a key that comes back has been used as often.
+ * The counters of keys' uses under rules that limit them. A count belongs to a key's value, whichever object has it. It outlasts
+ * the last such object, so a key that is imported again keeps its count.
  */
 final class Counters {
     private static final String PURPOSE = "ferrohsm-governance-counter-v1";
@@ -66,7 +66,7 @@ final class Counters {
         }
     }
 
-    /** How often the keys of a deed have been used under these limits. */
+    /** How often the keys of an operation have been used under these limits. */
     static Counters of(StoreReader tx, GovernanceState state, List<UseLimit> limits, GovernedAction action) {
         return new Counters(
                 limits.stream()
@@ -92,7 +92,7 @@ final class Counters {
                         + (times == 1 ? "" : ", and fewer are left than the " + times + " that this needs"));
     }
 
-    /** Counts the deed's uses. */
+    /** Counts the operation's uses. */
     void count(StoreWriter tx, GovernanceState state) {
         SortedMap<byte[], byte[]> counts = HashTree.values();
         for (Limited each : all) {

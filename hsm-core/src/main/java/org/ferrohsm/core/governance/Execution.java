@@ -24,7 +24,10 @@ import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.store.api.StoreWriter;
 import org.jspecify.annotations.Nullable;
 
-/** Carries out a decision in a transaction: does the deed and spends its approval, or opens a request, or records the refusal. */
+/**
+ * The transaction that carries out a decision: it performs the operation and spends its approval, or opens a request, or records
+ * the refusal.
+ */
 final class Execution {
     private final RequestStore requestStore;
     private final StaleRequests stale;
@@ -39,10 +42,10 @@ final class Execution {
     /** What is done about an approval that the decision asks for. */
     sealed interface Mode {}
 
-    /** It is spent on the deed. */
+    /** It is spent on the operation. */
     record Spend() implements Mode {}
 
-    /** It is spent on the deed, which also changes the book. */
+    /** It is spent on the operation, which also changes the book. */
     record SpendOnBook(BiFunction<StoreWriter, GovernanceState, List<AuditEvent.Builder>> change) implements Mode {}
 
     /** It is only handed to {@code approved}. Nothing is done or counted, but a request is opened if there is none. */
@@ -70,7 +73,7 @@ final class Execution {
         this.events = events;
     }
 
-    /** What to throw once the transaction is committed, empty if the deed is done. */
+    /** What to throw once the transaction is committed, empty if the operation is done. */
     Optional<HsmException> run(Decision ofRules, Consultation answers, byte[] data, Mode mode, Governance.Work work) {
         Decision decision = answers.narrow(ofRules);
         if (decision instanceof Decision.Deny deny) {

@@ -23,8 +23,8 @@ import org.ferrohsm.crypto.mechanism.Hash;
 import org.ferrohsm.crypto.mechanism.family.ExternalMu;
 
 /**
- * Whether a file is what a request is about (docs/spec/signed-files.md). For a signature, that must be one of the whole file, and of nothing
- * else. The pages have the same in {@code match.js}.
+ * The check that a file is the one that a request is about (docs/spec/signed-files.md). For a signature, that must be one of the
+ * whole file, and of nothing else. The pages have the same in {@code match.js}.
  *
  * @param form in which way it is, in words; empty if it is not
  * @param why what an approver should know; empty for an ordinary file, whether it matches or not

@@ -7,7 +7,7 @@ import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.store.api.StoreReader;
 
-/** What approvers are told of a token that has no policy yet, and that its SO has therefore set up alone. */
+/** The notice to approvers that a token has no policy yet, so that its SO has set it up alone. */
 final class FirstPolicy {
     private FirstPolicy() {}
 

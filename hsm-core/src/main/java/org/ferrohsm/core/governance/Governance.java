@@ -35,14 +35,14 @@ import org.ferrohsm.store.api.StoreWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the policy of a token says of an operation, and the operation's consent: an approval is spent, and what it was for
- * is recorded, in one transaction, which alone may release a result.
+ * The entry point that applies a token's policy to an operation. An approval is spent and the operation is recorded in one
+ * transaction, and no result leaves before that commits.
  */
 public final class Governance {
     static final String POLICY = "policy";
     static final String PEOPLE = "people";
 
-    /** How often modules are asked about one deed, if its key or the policy keeps changing. */
+    /** How often modules are asked about one operation, if its key or the policy keeps changing. */
     private static final int ATTEMPTS = 4;
 
     private final Transactions store;
@@ -130,11 +130,6 @@ public final class Governance {
         return action.recovery() ? activePolicy.policy().forRecovery(decision) : decision;
     }
 
-    /** See {@link #perform(Deed, byte[], Work)}, where there is nothing to do in the transaction. */
-    public void perform(GovernedAction action, byte[] data) {
-        perform(action, data, tx -> List.of(action.event(action.action())));
-    }
-
     /** Does something and gives the records of it. */
     @FunctionalInterface
     public interface Work {
@@ -148,7 +143,7 @@ public final class Governance {
     }
 
     /**
-     * Does something if the policy allows it and, where it asks for that, it has been approved: approval and deed in one
+     * Does something if the policy allows it and, where it asks for that, it has been approved: approval and operation in one
      * transaction, or neither. Not to be called inside a transaction.
      *
      * @param data digest of what it is done to
@@ -159,7 +154,7 @@ public final class Governance {
     }
 
     /**
-     * The same for the use of a key.
+     * Like {@link #perform(GovernedAction, byte[], Work)}, for the use of a key.
      *
      * @param message what modules get, null if it has not been kept for any
      * @param newest gives a key as it is now
@@ -306,7 +301,7 @@ public final class Governance {
         return store.revision();
     }
 
-    /** For administration, in the transaction: what to throw once it is committed, empty if the deed is done. */
+    /** For administration, in the transaction: what to throw once it is committed, empty if the operation is done. */
     Optional<HsmException> perform(
             StoreWriter tx,
             GovernanceState state,
@@ -317,7 +312,7 @@ public final class Governance {
         return perform(tx, state, activePolicy, action, data, work, new ArrayList<>());
     }
 
-    /** The same after other changes to the book, whose records are in {@code events}. The deed must be one that needs approval. */
+    /** Like {@link #perform(GovernedAction, byte[], Work)}, after other changes to the book, whose records are in {@code events}. The operation must be one that needs approval. */
     Optional<HsmException> perform(
             StoreWriter tx,
             GovernanceState state,
@@ -330,7 +325,7 @@ public final class Governance {
                 .run(decide(activePolicy, action), Consultation.NONE, data, new Execution.Spend(), work);
     }
 
-    /** Whether a deed could be done now without asking anybody. */
+    /** Whether an operation could be done now without asking anybody. */
     boolean isFree(
             StoreReader tx, GovernanceState state, ActivePolicy activePolicy, GovernedAction action, byte[] data) {
         return !(decide(activePolicy, action) instanceof Decision.NeedsApproval)

@@ -4,8 +4,6 @@ package org.ferrohsm.core.governance;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -18,7 +16,6 @@ import org.ferrohsm.audit.record.KeyDetails;
 import org.ferrohsm.core.admin.JobOrigin;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.approval.ShownText;
 import org.ferrohsm.core.governance.approval.Subject;
@@ -31,11 +28,10 @@ import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.VersionId;
 import org.ferrohsm.crypto.primitive.Binding;
-import org.ferrohsm.crypto.primitive.HostJce;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One operation that a policy has a say in.
+ * One operation that a policy decides on.
  *
  * @param token the token
  * @param requester who asks
@@ -66,7 +62,7 @@ public record GovernedAction(
         List<HsmObject> more,
         @Nullable Batch batch) {
 
-    /** A deed with one key. */
+    /** A operation with one key. */
     public GovernedAction(
             UUID token,
             Requester requester,
@@ -95,7 +91,7 @@ public record GovernedAction(
                 null);
     }
 
-    /** A deed that gives nothing else. */
+    /** A operation that gives nothing else. */
     public GovernedAction(
             UUID token,
             Requester requester,
@@ -120,10 +116,36 @@ public record GovernedAction(
                 false);
     }
 
-    private static final int LONGEST_IN_REQUEST = 1024;
     private static final int LONGEST_DESCRIPTION = 24_000;
 
-    /** The same, done to other keys too. */
+    /** An operation on the token itself, such as a change of its policy. */
+    public static GovernedAction onToken(
+            UUID token,
+            Requester requester,
+            AuditAction action,
+            GovernedOperation operation,
+            @Nullable String description) {
+        return onKey(token, requester, action, operation, null, description);
+    }
+
+    /** An operation on a key that needs no mechanism, and that approvers understand without a description. */
+    public static GovernedAction onKey(
+            UUID token, Requester requester, AuditAction action, GovernedOperation operation, HsmObject key) {
+        return onKey(token, requester, action, operation, key, null);
+    }
+
+    /** An operation that needs no mechanism, on a key or, if that is null, on the token. */
+    public static GovernedAction onKey(
+            UUID token,
+            Requester requester,
+            AuditAction action,
+            GovernedOperation operation,
+            @Nullable HsmObject key,
+            @Nullable String description) {
+        return new GovernedAction(token, requester, action, operation, key, null, null, null, description);
+    }
+
+    /** A copy that is done to other keys too. */
     public GovernedAction alsoTo(List<HsmObject> keys) {
         return new GovernedAction(
                 token,
@@ -163,12 +185,12 @@ public record GovernedAction(
         return batch == null ? 1 : batch.details().size();
     }
 
-    /** The same use, with what is done with its result. */
+    /** A copy of this use, with what is done with its result. */
     GovernedAction toMake(String effects) {
         return describedAs(inWords() + ", and " + effects);
     }
 
-    /** The same use in other words. */
+    /** A copy of this use in other words. */
     GovernedAction describedAs(String text) {
         return new GovernedAction(
                 token, requester, action, operation, key, other, mechanism, parameters, text, given, recovery);
@@ -176,10 +198,10 @@ public record GovernedAction(
 
     private String inWords() {
         return Objects.requireNonNullElse(
-                words(false), operation + " once with " + version(Objects.requireNonNull(key)));
+                words(false), operation + " once with " + KeyWording.version(Objects.requireNonNull(key)));
     }
 
-    /** The same on no data. */
+    /** A copy without the data. */
     public GovernedAction withoutData() {
         return given.ofNothing().isEmpty()
                 ? this
@@ -197,7 +219,7 @@ public record GovernedAction(
                         recovery);
     }
 
-    /** The same with a key that is out of use. Its parameters include the state, so that no earlier approval fits. */
+    /** A copy with a key that is out of use. Its parameters include the state, so that no earlier approval fits. */
     public GovernedAction asRecovery(KeyState state) {
         byte[] bound = CallBytes.digest(Binding.of("ferrohsm recovery " + state)
                 .with(parameters == null ? new byte[0] : parameters)
@@ -307,84 +329,34 @@ public record GovernedAction(
         }
         Set<GovernedOperation> gives = new TreeSet<>(given.operations());
         gives.remove(GovernedOperation.UNWRAP);
-        String use = operation + (operation == GovernedOperation.DESTROY ? " " : " once with ") + version(key);
+        String use =
+                operation + (operation == GovernedOperation.DESTROY ? " " : " once with ") + KeyWording.version(key);
         if (given.why() == Ask.Why.GIVEN && !gives.isEmpty()) {
             return use + ", which gives "
                     + gives.stream().map(GovernedOperation::toString).collect(Collectors.joining(", ")) + " too";
         }
-        return isOneOfSeveral(key) || !key.holdsSecret() ? use : null;
+        return KeyWording.isOneOfSeveral(key) || !key.holdsSecret() ? use : null;
     }
 
     /** Anybody can store a public key under any free label, so only its value tells approvers who gets the wrapped key. */
     private String wrapping(HsmObject wrappingKey, HsmObject wrapped, String howOften) {
         byte[] info = wrappingKey.attributes().bytes(Cka.CKA_PUBLIC_KEY_INFO);
-        return operation + " " + version(wrapped) + " (" + wrapped.id() + ") " + howOften + " with "
-                + version(wrappingKey)
+        return operation + " " + KeyWording.version(wrapped) + " (" + wrapped.id() + ") " + howOften + " with "
+                + KeyWording.version(wrappingKey)
                 + (info.length == 0
                         ? ""
-                        : ", whose SHA-256 is " + fingerprint(info).replaceAll("(.{8})(?=.)", "$1 "));
-    }
-
-    /** The SHA-256 of a SubjectPublicKeyInfo, in hexadecimal. */
-    public static String fingerprint(byte[] publicKeyInfo) {
-        return HexFormat.of().formatHex(HostJce.sha256().digest(publicKeyInfo));
-    }
-
-    /** A key in words, with its version if it has had others. */
-    public static String version(HsmObject key) {
-        return isOneOfSeveral(key)
-                ? "version " + VersionId.of(key.attributes()).number() + " of the key "
-                        + quoted(VersionId.family(key.attributes()))
-                : kindOf(key) + quoted(key);
-    }
-
-    private static String kindOf(HsmObject object) {
-        if (object.objectClass() == Cko.CKO_PUBLIC_KEY) {
-            return "the public key ";
-        }
-        if (object.objectClass() == Cko.CKO_CERTIFICATE) {
-            return "the certificate ";
-        }
-        return object.isKey() ? "the key " : "the object ";
-    }
-
-    private static boolean isOneOfSeveral(HsmObject key) {
-        return key.holdsSecret()
-                && (key.attributes().contains(VersionId.FAMILY)
-                        || VersionId.of(key.attributes()).number() > 1);
-    }
-
-    /** The tags that a key is given, in words. */
-    public static String retagging(AttributeSet before, AttributeSet after) {
-        Set<String> tags = PolicyTags.of(after);
-        Set<String> old = PolicyTags.of(before);
-        return (tags.isEmpty() ? "no policy tags" : "the policy tags " + some(tags))
-                + (old.isEmpty() ? "" : " in place of " + some(old));
-    }
-
-    /** All names, or else a warning: the one that is left out may be the one that matters. */
-    public static String some(Collection<String> names) {
-        String all = String.join(", ", names);
-        String shown = ShownText.cut(all, LONGEST_IN_REQUEST);
-        return shown.equals(all) ? all : shown + ", " + names.size() + " in all, of which the last are NOT SHOWN";
-    }
-
-    /** A label that ends where its quotes do. */
-    public static String quoted(HsmObject key) {
-        return quoted(label(key));
-    }
-
-    public static String quoted(String label) {
-        return ShownText.quoted(label);
+                        : ", whose SHA-256 is " + KeyWording.fingerprint(info).replaceAll("(.{8})(?=.)", "$1 "));
     }
 
     /** Cut, since a request that is too long could not be read again and would block everybody's. */
     String label() {
-        return key == null ? "" : ShownText.cut(label(key), LONGEST_IN_REQUEST);
+        return key == null ? "" : ShownText.cut(KeyWording.label(key), KeyWording.LONGEST_IN_REQUEST);
     }
 
     String tags() {
-        return key == null ? "" : ShownText.cut(String.join(",", PolicyTags.of(key.attributes())), LONGEST_IN_REQUEST);
+        return key == null
+                ? ""
+                : ShownText.cut(String.join(",", PolicyTags.of(key.attributes())), KeyWording.LONGEST_IN_REQUEST);
     }
 
     /** What the records of a key's uses say of it. */
@@ -401,16 +373,12 @@ public record GovernedAction(
             event.object(key.id(), key.version()).key(details(key));
         }
         if (other != null) {
-            event.detail("wrapped", label(other))
+            event.detail("wrapped", KeyWording.label(other))
                     .detail("wrapped-id", other.id().toString());
         }
         if (mechanism != null) {
             event.mechanism(mechanism);
         }
         return event;
-    }
-
-    private static String label(HsmObject key) {
-        return new String(key.attributes().bytes(Cka.CKA_LABEL), StandardCharsets.UTF_8);
     }
 }

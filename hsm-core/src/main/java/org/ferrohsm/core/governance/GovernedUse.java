@@ -21,8 +21,8 @@ import org.ferrohsm.crypto.object.HsmObject;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The use of a key under a policy that has a say in it. What it is used on is known only at its end: there the approval is
- * spent, or a request opened, before anything leaves.
+ * A use of a key that a policy decides on. Its input is known only at its end, so that is where the approval is spent or a request
+ * is opened, before any result leaves.
  */
 public final class GovernedUse implements Lease {
     /** Precedes the data in its digest. */

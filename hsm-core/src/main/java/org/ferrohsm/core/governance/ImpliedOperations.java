@@ -12,7 +12,7 @@ import org.ferrohsm.crypto.mechanism.KeySetDeriver;
 import org.ferrohsm.crypto.mechanism.Mechanism;
 
 /**
- * What a use of a key gives beside what it is called, for the rules about it.
+ * The other operations that a call effectively performs. Their rules apply too: raw RSA decryption, for example, can sign.
  *
  * @param operations what else
  * @param why whether by the answer itself, or by a key that stays in the token

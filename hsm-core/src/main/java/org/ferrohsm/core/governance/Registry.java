@@ -125,7 +125,7 @@ public final class Registry {
             return new Change(description, false, row, null, leaving, Map.of(), List.of(), false, tx -> {});
         }
 
-        /** The same with those of these rows that it does not write already. */
+        /** A copy with those of these rows that it does not write already. */
         public Change with(Map<String, byte[]> rows) {
             Map<String, byte[]> all = new HashMap<>(rows);
             all.putAll(more);
@@ -148,7 +148,7 @@ public final class Registry {
             return Grants.after(description, grants);
         }
 
-        /** The same with its grants in the description, to which an approval is bound. */
+        /** A copy with its grants in the description, to which an approval is bound. */
         private Change boundInFull() {
             return new Change(inFull(), needsApproval, row, content, leaving, more, List.of(), isCredential, also);
         }
@@ -270,8 +270,7 @@ public final class Registry {
             AuditAction action,
             GovernedOperation operation,
             Change change) {
-        return new GovernedAction(
-                state.token(), requestedBy, action, operation, null, null, null, null, change.inFull());
+        return GovernedAction.onToken(state.token(), requestedBy, action, operation, change.inFull());
     }
 
     private static byte[] digest(Change change) {

@@ -13,8 +13,8 @@ import org.ferrohsm.core.governance.approval.Subject;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 
 /**
- * How many requests of a token may be open. Whoever asks for something new always can: where there is no room, one ends of the
- * account that has the most. What concerns the token itself, its policy for one, has room of its own.
+ * The limit on a token's open requests. A new request is never refused: if there is no room, a request of the account that has the
+ * most is ended. Requests about the token itself, such as its policy, have a limit of their own.
  */
 final class RequestRoom {
     /** Requests for operations with keys. */

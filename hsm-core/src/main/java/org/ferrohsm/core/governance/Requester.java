@@ -6,7 +6,7 @@ import org.ferrohsm.audit.record.Actor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who asks for something.
+ * The caller who asks for an operation.
  *
  * @param purpose what the application says it is doing, for approvers; empty if it says nothing
  * @param session the session's handle, null outside a session

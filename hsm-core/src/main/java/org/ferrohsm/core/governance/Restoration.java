@@ -20,8 +20,8 @@ import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.store.api.StoreWriter;
 
 /**
- * Takes a restored token's governance into the log that begins with it. What was open or approved when the backup was made
- * has ended: it may have been used since. Those who administer the policy are asked to look at it.
+ * The transfer of a restored token's governance into its new log. Requests that were open or approved at the time of the backup are
+ * ended, because they may have been used since. The policy's administrators are asked to review the restore.
  */
 public final class Restoration {
     private static final String WHY = "the token has been restored from a backup";
@@ -76,15 +76,11 @@ public final class Restoration {
         List<AuditEvent.Builder> events = new ArrayList<>();
         events.add(event.detail("requests-ended", open.size()));
         Governance.policy(tx, state).ifPresent(activePolicy -> {
-            GovernedAction review = new GovernedAction(
+            GovernedAction review = GovernedAction.onToken(
                     token,
                     requester,
                     AuditAction.RESTORE,
                     GovernedOperation.REVIEW,
-                    null,
-                    null,
-                    null,
-                    null,
                     "look at why the token was restored from " + description);
             requestStore.request(
                     tx,

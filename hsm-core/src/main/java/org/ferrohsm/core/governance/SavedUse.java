@@ -15,7 +15,7 @@ import org.ferrohsm.crypto.object.VersionId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A use that waits for approval, as another process takes it up (PKCS#11 3.2 section 5.21.2).
+ * A use that waits for approval, in the form in which another process can resume it (PKCS#11 3.2 section 5.21.2).
  *
  * @param function the function that waits, e.g. {@code C_Sign}
  * @param action as what the use is recorded
@@ -65,7 +65,7 @@ public record SavedUse(
                         message);
     }
 
-    /** The same use by {@code requester}, with the reopened key. */
+    /** A copy of this use by {@code requester}, with the reopened key. */
     public GovernedUse by(
             Governance governance,
             UUID token,

@@ -51,7 +51,7 @@ public final class SignedCertificates {
             return Optional.empty();
         }
         return CertificateWording.unsigned(der)
-                .map(certificate -> "sign with " + GovernedAction.version(key) + " " + certificate
+                .map(certificate -> "sign with " + KeyWording.version(key) + " " + certificate
                         + "; if the token has that key, this may become its certificate");
     }
 

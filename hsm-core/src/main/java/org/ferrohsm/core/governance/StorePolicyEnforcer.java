@@ -154,7 +154,7 @@ public final class StorePolicyEnforcer {
         return record(requester, about, tx -> {});
     }
 
-    /** The same, with a change in that transaction. */
+    /** Like {@link #record(Requester, UnaryOperator)}, with a change in that transaction. */
     public long record(Requester requester, UnaryOperator<AuditEvent.Builder> about, Consumer<StoreWriter> change) {
         useReserve();
         return governance.store().write(tx -> {
@@ -198,7 +198,6 @@ public final class StorePolicyEnforcer {
     }
 
     private GovernedAction action(UUID token, Requester requester) {
-        return new GovernedAction(
-                token, requester, action.recordedAs, action.operation, null, null, null, null, action.description);
+        return GovernedAction.onToken(token, requester, action.recordedAs, action.operation, action.description);
     }
 }

@@ -41,12 +41,12 @@ public record TimeReset(Governance governance) {
         return "the token's time is " + span(ahead) + " ahead of this machine's clock";
     }
 
-    /** The same with what to do. */
+    /** Like {@link #difference}, with what to do. */
     public static String warning(long ahead) {
         return difference(ahead) + ": " + ADVICE;
     }
 
-    /** The same as the end of a refusal that the token's time may have caused; empty unless that is ahead. */
+    /** Like {@link #warning}, as the end of a refusal that the token's time may have caused; empty unless that is ahead. */
     public static String note(long ahead) {
         return ahead > TimeCorrection.SKEW.toMillis() ? "; " + warning(ahead) : "";
     }
@@ -143,15 +143,11 @@ public record TimeReset(Governance governance) {
                     ? "No credential becomes valid again"
                     : "These have expired by the token's time, and BECOME VALID AGAIN: "
                             + String.join(", ", plan.revived);
-            GovernedAction action = new GovernedAction(
+            GovernedAction action = GovernedAction.onToken(
                     state.token(),
                     requester,
                     AuditAction.TIME_RESET,
                     GovernedOperation.TIME,
-                    null,
-                    null,
-                    null,
-                    null,
                     clock + "; approve only if that was the true time. The token's time was " + span(plan.back())
                             + " ahead of it. All open requests and approvals end. " + revival);
             Optional<ActivePolicy> policy = Governance.policy(tx, state);

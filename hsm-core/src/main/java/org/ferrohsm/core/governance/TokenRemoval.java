@@ -83,10 +83,9 @@ public record TokenRemoval(Governance governance) {
         GovernedOperation operation = policy.policy().administered().contains(GovernedOperation.INITIALISE)
                 ? GovernedOperation.INITIALISE
                 : GovernedOperation.STATE;
-        String text = "delete the token " + GovernedAction.quoted(token.label())
+        String text = "delete the token " + KeyWording.quoted(token.label())
                 + " with its policy and all its keys, even those on hold, so that any officer can give its label and its callers to"
                 + " another token";
-        return new GovernedAction(
-                token.id(), requester, AuditAction.TOKEN_DESTROY, operation, null, null, null, null, text);
+        return GovernedAction.onToken(token.id(), requester, AuditAction.TOKEN_DESTROY, operation, text);
     }
 }

@@ -29,7 +29,7 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.ActivePolicy;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.named.Authority;
 import org.ferrohsm.core.named.Change;
 import org.ferrohsm.core.named.KmipChanges;
@@ -233,7 +233,7 @@ public final class KmipKeys {
     private void change(KmipView view, HsmObject key, Change change, String reason) {
         if (!view.owns(key)) {
             throw view.caller()
-                    .refuse("has not created the key " + GovernedAction.quoted(key)
+                    .refuse("has not created the key " + KeyWording.quoted(key)
                             + ", so it cannot change it: use `ferrohsm key`");
         }
         named.applyForClient(view.caller().session(), Authority.KMIP, NamedKey.of(view.access(), key), change, reason);

@@ -15,7 +15,7 @@ import org.ferrohsm.core.admin.KmipOperations.ManagedObject;
 import org.ferrohsm.core.admin.KmipOperations.State;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.named.KeyLookup;
 import org.ferrohsm.core.named.KmipChanges;
 import org.ferrohsm.core.named.NamedKey;
@@ -64,7 +64,7 @@ record KmipView(ClientCall caller, NamedKeys named) {
             throw UnknownIds.refuse(caller, named, id);
         }
         if (!caller.sees(NamedKey.nameOf(key))) {
-            throw caller.refuse("has created the key, but its label " + GovernedAction.quoted(key)
+            throw caller.refuse("has created the key, but its label " + KeyWording.quoted(key)
                     + " is no longer among the client's");
         }
         return key;

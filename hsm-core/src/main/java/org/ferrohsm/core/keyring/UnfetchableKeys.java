@@ -13,7 +13,7 @@ import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.ActivePolicy;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.policy.FetchRules;
 import org.ferrohsm.core.named.KmipChanges;
 import org.ferrohsm.core.named.NamedKey;
@@ -42,7 +42,7 @@ final class UnfetchableKeys {
             withoutRight(client, key, clients)
                     .or(() -> policy.flatMap(active -> KmipChanges.fetchDenial(active.policy(), key.attributes(), now)))
                     .ifPresent(reason -> labels.computeIfAbsent(new Refusal(client, reason), first -> new ArrayList<>())
-                            .add(GovernedAction.quoted(key)));
+                            .add(KeyWording.quoted(key)));
         }
         List<String> sentences = new ArrayList<>();
         labels.forEach((refusal, keys) -> sentences.add("the client " + refusal.client + " cannot fetch its key "

@@ -20,7 +20,7 @@ import org.ferrohsm.core.admin.NamedChange;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.ActivePolicy;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.TimeCorrection;
 import org.ferrohsm.core.governance.policy.LifecycleRule;
 import org.ferrohsm.core.named.Change;
@@ -130,7 +130,7 @@ final class JobBatch implements AutoCloseable {
             if (key == null || !isDue(key)) {
                 return true;
             }
-            name = GovernedAction.quoted(key);
+            name = KeyWording.quoted(key);
             requirePolicy(key);
             if (kind == JobKind.ROTATE) {
                 return addRotation(key);
@@ -161,7 +161,7 @@ final class JobBatch implements AutoCloseable {
                 prepareTransition(key, keys);
             }
         } catch (HsmException e) {
-            keys.forEach(key -> skip(GovernedAction.quoted(key), e));
+            keys.forEach(key -> skip(KeyWording.quoted(key), e));
         }
     }
 
@@ -241,7 +241,7 @@ final class JobBatch implements AutoCloseable {
         }
         try (HsmObject object = row.object()) {
             if (row.repaired().isPresent()) {
-                throw Fault.DEVICE_ERROR.because("the index of " + GovernedAction.quoted(object)
+                throw Fault.DEVICE_ERROR.because("the index of " + KeyWording.quoted(object)
                         + " is wrong; `ferrohsm job start reindex` repairs it");
             }
             // This decrypts the entry that holds the key's state.

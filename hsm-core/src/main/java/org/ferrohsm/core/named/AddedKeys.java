@@ -42,7 +42,7 @@ public final class AddedKeys {
         }
     }
 
-    /** The same for changes that are part of a larger one, which cannot be undone. So their keys stay, and are held until they are saved. */
+    /** Like {@link #complete}, for changes that are part of a larger one, which cannot be undone. So their keys stay, and are held until they are saved. */
     public static void completeOrHold(Session session, List<KeyChange> changes) {
         if (changes.stream().anyMatch(KeyChange::isStaged)) {
             session.access().saving().requireAllSaved(session.access().token());

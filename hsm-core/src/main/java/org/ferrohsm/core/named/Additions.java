@@ -24,7 +24,7 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.CallBytes;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.service.KeyService;
 import org.ferrohsm.core.token.PrivateRows;
 import org.ferrohsm.crypto.object.HsmObject;
@@ -278,13 +278,13 @@ final class Additions {
     private static void requireAlike(Version version, HsmObject wanted) {
         differences(version, wanted).ifPresent(difference -> {
             throw Fault.TEMPLATE_INCONSISTENT.because("the token already has this key as "
-                    + GovernedAction.quoted(version.key()) + ", but with other " + difference);
+                    + KeyWording.quoted(version.key()) + ", but with other " + difference);
         });
     }
 
     /** Whoever is told that the token has a key deletes its file, and looks for it by the id that they gave. */
     private static void requireUsableAs(HsmObject present, Template wanted) {
-        String has = "the token already has this key as " + GovernedAction.quoted(present);
+        String has = "the token already has this key as " + KeyWording.quoted(present);
         if (present.ownStatus().state() == KeyState.TRASHED) {
             throw Fault.ACTION_PROHIBITED.because(has + ", but in the trash: `ferrohsm key restore` brings it back");
         }

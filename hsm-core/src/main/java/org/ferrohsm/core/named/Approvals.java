@@ -21,7 +21,7 @@ import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.VersionId;
 import org.ferrohsm.crypto.primitive.Binding;
 
-/** Invariant 6: the effects of a change decide which approval it needs, whichever interface asks for it. */
+/** Decides from a change's effects which approval it needs, whichever interface asks for it (invariant 6). */
 final class Approvals {
     private Approvals() {}
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.named;
 
-/** On whose word a change is made. All but the user act on a standing approval, which covers less. */
+/** The party on whose behalf a change is made. All but the user act on a standing approval, which covers less. */
 public enum Authority {
     /** Somebody with the user PIN, who is shown all effects. */
     USER,

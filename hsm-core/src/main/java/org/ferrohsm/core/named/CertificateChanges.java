@@ -25,6 +25,7 @@ import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.CallBytes;
 import org.ferrohsm.core.governance.CertificateWording;
 import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.approval.ShownText;
 import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
@@ -36,7 +37,7 @@ import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.jspecify.annotations.Nullable;
 
-/** What one change does to the certificates and chains of protected keys, which the administration must approve (ADR 84). */
+/** The effects of one change on the certificates and chains of protected keys, which the administration must approve (ADR 84). */
 final class CertificateChanges {
     /** One stored certificate. {@code before} is null if it is new, and {@code after} if it is destroyed. */
     private record Edit(
@@ -86,8 +87,8 @@ final class CertificateChanges {
 
     private GovernedAction action(
             Session session, AuditAction action, GovernedOperation operation, @Nullable HsmObject object) {
-        return new GovernedAction(
-                session.access().token(), Gate.requester(session), action, operation, object, null, null, null, text());
+        return GovernedAction.onKey(
+                session.access().token(), Gate.requester(session), action, operation, object, text());
     }
 
     /** For a change by name. A job and a change of the whole token only move certificates with their keys. */
@@ -208,14 +209,14 @@ final class CertificateChanges {
     }
 
     private static String clause(Edit edit) {
-        String whose = (edit.holder.isOwn() ? "for " : "in the chain of ") + GovernedAction.version(edit.holder.key());
+        String whose = (edit.holder.isOwn() ? "for " : "in the chain of ") + KeyWording.version(edit.holder.key());
         byte[] value = Chains.value(edit.certificate());
         if (edit.after == null) {
             return "remove, " + whose + ", " + CertificateWording.full(value);
         }
         AttributeSet after = edit.after.attributes();
         if (edit.before == null) {
-            return "store, " + whose + " and with the label " + GovernedAction.quoted(edit.after) + ", "
+            return "store, " + whose + " and with the label " + KeyWording.quoted(edit.after) + ", "
                     + CertificateWording.full(value);
         }
         return "change, " + whose + ", " + CertificateWording.full(value) + ": it gets "

@@ -16,7 +16,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.service.KeyService;
 import org.ferrohsm.crypto.object.HsmObject;
 
-/** What a caller wants done to a named key. {@link NamedKeys} works out what follows from it. */
+/** A change to a named key, as its caller asks for it. {@link NamedKeys} works out what follows from it. */
 public final class Change {
     private final Consumer<Draft> planner;
 
@@ -67,7 +67,7 @@ public final class Change {
         });
     }
 
-    /** The same change, whose new key also gets these attributes of {@code VersionSettings}. */
+    /** A copy of this change, whose new key also gets these attributes of {@code VersionSettings}. */
     public Change with(AttributeSet settings) {
         return new Change(draft -> {
             draft.settings = settings;
@@ -108,7 +108,7 @@ public final class Change {
         return unwrap(template, unwrapper, key -> Optional.empty());
     }
 
-    /** The same with the public key whose template {@code publicKey} makes of the private one. */
+    /** Like {@link #unwrap(Template, Function)}, with the public key whose template {@code publicKey} makes of the private one. */
     public static Change unwrap(
             Template template,
             Function<Template, KeyService.Unwrapped> unwrapper,

@@ -4,17 +4,17 @@ package org.ferrohsm.core.named;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.text.ShellCommand;
 import org.ferrohsm.crypto.object.HsmObject;
 
-/** What earlier releases and PKCS#11 programs can leave under a name, in words for the operator. */
+/** Describes for the operator the conflicts that earlier releases and PKCS#11 programs can leave under a name. */
 public final class Clashes {
     private Clashes() {}
 
     public static List<String> of(NamedKey key, PartLookup parts) {
         List<String> clashes = new ArrayList<>();
-        String name = GovernedAction.quoted(key.name());
+        String name = KeyWording.quoted(key.name());
         ShellCommand repair = repair(key);
         List<Version> plain = key.versions().stream()
                 .filter(version -> version.label().equals(key.name()))
@@ -44,7 +44,7 @@ public final class Clashes {
         for (Version version : key.visible()) {
             long certificates = parts.certificates(version.key());
             if (certificates > 1) {
-                clashes.add(GovernedAction.quoted(version.key()) + " has " + certificates
+                clashes.add(KeyWording.quoted(version.key()) + " has " + certificates
                         + " certificates: `ferrohsm cert import` with the current one removes the others");
             }
         }

@@ -23,6 +23,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.service.KeyReview;
@@ -87,7 +88,7 @@ public final class CleanKeys {
                 .orElse(Map.of());
     }
 
-    /** The same for one name. Its cost does not grow with the token, so in a large one it can miss an unusual spelling of the name. */
+    /** Like {@link #objections(NameGuard, Session)}, for one name. Its cost does not grow with the token, so in a large one it can miss an unusual spelling of the name. */
     public static List<String> objections(NameGuard guard, Session user, String name) {
         return NameInspection.inForce(guard, user.access())
                 .map(inspection -> {
@@ -116,7 +117,7 @@ public final class CleanKeys {
         return check.admitAll(check.keys(check::arrives));
     }
 
-    /** The same for a change by name. The file of a whole change is checked as a whole. */
+    /** Like {@link #admit(NameGuard, Session, PolicyDocument, List)}, for a change by name. The file of a whole change is checked as a whole. */
     static void admit(Draft draft) {
         draft.policy
                 .map(ActivePolicy::policy)
@@ -125,7 +126,7 @@ public final class CleanKeys {
                 .ifPresent(draft.change::dependOn);
     }
 
-    /** The same for a change under the policy in force. Only one that gives a key other tags reads every object. */
+    /** Like {@link #admit(NameGuard, Session, PolicyDocument, List)}, for a change under the policy in force. Only one that gives a key other tags reads every object. */
     static Predicate<StoreReader> admit(NameGuard guard, Session session, PolicyDocument policy, Planned planned) {
         if (!policy.takesOnlyCleanKeys()) {
             return tx -> true;
@@ -284,7 +285,7 @@ public final class CleanKeys {
     private void require(Map<String, List<String>> objections) {
         List<String> all = objections.entrySet().stream()
                 .filter(key -> !key.getValue().isEmpty())
-                .map(key -> "the key " + GovernedAction.quoted(key.getKey())
+                .map(key -> "the key " + KeyWording.quoted(key.getKey())
                         + " cannot come under the policy's protection, because " + detail(key.getValue()))
                 .toList();
         if (!all.isEmpty()) {

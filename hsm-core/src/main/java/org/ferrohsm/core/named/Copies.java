@@ -10,11 +10,14 @@ import java.util.stream.Collectors;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.token.KeyStates;
 import org.ferrohsm.crypto.object.HsmObject;
 
-/** Invariant 4: a change harms only what it names and shows. A key's state is that of its value, which other names may have too. */
+/**
+ * Keeps a change from harming keys that it does not name and show (invariant 4). A key's state is that of its value, which other
+ * names may have too.
+ */
 final class Copies {
     private static final int MOST_NAMED = 4;
 
@@ -48,7 +51,7 @@ final class Copies {
     private static HsmException refusal(List<HsmObject> copies) {
         return Fault.ACTION_PROHIBITED.because("retiring the key would also retire its "
                 + (copies.size() == 1 ? "copy " : "copies ")
-                + copies.stream().limit(MOST_NAMED).map(GovernedAction::quoted).collect(Collectors.joining(", "))
+                + copies.stream().limit(MOST_NAMED).map(KeyWording::quoted).collect(Collectors.joining(", "))
                 + (copies.size() > MOST_NAMED ? " and " + (copies.size() - MOST_NAMED) + " more" : "")
                 + ": destroy those, or use `ferrohsm key rotate`");
     }

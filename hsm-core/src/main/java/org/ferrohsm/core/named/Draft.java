@@ -141,16 +141,8 @@ final class Draft implements AutoCloseable {
 
     GovernedAction action(
             AuditAction action, GovernedOperation operation, @Nullable HsmObject object, @Nullable String description) {
-        return new GovernedAction(
-                session.access().token(),
-                Gate.requester(session),
-                action,
-                operation,
-                object,
-                null,
-                null,
-                null,
-                description);
+        return GovernedAction.onKey(
+                session.access().token(), Gate.requester(session), action, operation, object, description);
     }
 
     /** Records a refusal, and returns it to be thrown. A job reports what it skips itself. */

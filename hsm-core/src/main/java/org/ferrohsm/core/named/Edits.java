@@ -14,6 +14,7 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.KeyFacts;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
@@ -67,7 +68,7 @@ final class Edits {
             if (!PolicyTags.of(after).equals(PolicyTags.of(key.attributes()))) {
                 KnownTags.require(draft, after);
                 draft.change.update(key, after);
-                draft.add(Action.RETAG, draft.key, key, GovernedAction.retagging(key.attributes(), after));
+                draft.add(Action.RETAG, draft.key, key, KeyWording.retagging(key.attributes(), after));
             }
         }
     }
@@ -101,7 +102,7 @@ final class Edits {
                 ? NameAdmission.admit(draft, target, false, objects.get(0).attributes())
                 : Optional.empty();
         if (reserved.isPresent() && objects.size() > 1) {
-            throw Reason.POLICY_DENIED.because("the policy protects the name " + GovernedAction.quoted(name)
+            throw Reason.POLICY_DENIED.because("the policy protects the name " + KeyWording.quoted(name)
                     + ", which can only take a key with one version");
         }
         for (HsmObject object : objects) {
@@ -161,7 +162,7 @@ final class Edits {
             draft.change.update(object, tagged);
         }
         if (reserved.isPresent()) {
-            draft.remark = ", which then has " + GovernedAction.retagging(AttributeSet.EMPTY, tagged) + " and was "
+            draft.remark = ", which then has " + KeyWording.retagging(AttributeSet.EMPTY, tagged) + " and was "
                     + (tagged.flag(Cka.CKA_LOCAL) ? "generated in this token" : "imported")
                     + (KmipKey.isHeld(tagged) ? " for the client " + KmipKey.client(tagged) + " to fetch" : "");
         }

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.NamedKeyOperations.Action;
 import org.ferrohsm.core.attribute.AttributeSet;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KmipKey;
 
@@ -196,7 +196,7 @@ final class EffectText {
     private static String copies(List<Step> steps) {
         List<String> labels = steps.stream()
                 .limit(MOST_RANGES)
-                .map(step -> GovernedAction.quoted(step.object()))
+                .map(step -> KeyWording.quoted(step.object()))
                 .collect(Collectors.toCollection(ArrayList::new));
         if (steps.size() > MOST_RANGES) {
             labels.add((steps.size() - MOST_RANGES) + " more");
@@ -205,7 +205,7 @@ final class EffectText {
     }
 
     private static String part(HsmObject part) {
-        return "the " + kind(part) + " " + GovernedAction.quoted(part);
+        return "the " + kind(part) + " " + KeyWording.quoted(part);
     }
 
     private static String kinds(List<Step> steps, Function<Step, List<HsmObject>> parts) {
@@ -228,6 +228,6 @@ final class EffectText {
     }
 
     private static String quoted(String label) {
-        return GovernedAction.quoted(label);
+        return KeyWording.quoted(label);
     }
 }

@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.TimeCorrection;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.object.HsmObject;
@@ -18,7 +18,7 @@ import org.ferrohsm.crypto.object.KeyStatus;
 import org.ferrohsm.crypto.object.VersionId;
 
 /**
- * What setting a token's time back means for the trash and the archive: a stay that began in the future begins now, so none is cut
+ * The correction of the trash and the archive when a token's time is set back: a stay that began in the future begins now, so none is cut
  * short. Objects cannot be read within the transaction, so this is prepared before it.
  */
 public final class HiddenTimes implements AutoCloseable {
@@ -59,7 +59,7 @@ public final class HiddenTimes implements AutoCloseable {
                 .map(object -> VersionId.family(object.attributes()))
                 .distinct()
                 .forEach(name -> plan.tell(
-                        "the time of " + GovernedAction.quoted(name) + " in the trash or the archive counts from now"));
+                        "the time of " + KeyWording.quoted(name) + " in the trash or the archive counts from now"));
     }
 
     @Override

@@ -26,7 +26,7 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.Governance;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.StaleRequests;
 import org.ferrohsm.core.governance.StaleRequests.KeyChanged;
 import org.ferrohsm.core.profile.StateRules;
@@ -202,7 +202,7 @@ public final class KeyChange implements AutoCloseable {
         prepareWrites(text);
     }
 
-    /** The same for keys that a backup has already, which need not be saved before they take their name. */
+    /** Like {@link #finish}, for keys that a backup has already, which need not be saved before they take their name. */
     void finishRecovery(String text) {
         prepareWrites(text);
     }
@@ -355,7 +355,7 @@ public final class KeyChange implements AutoCloseable {
                         .map(each -> each.policy().version()))) {
             throw Reason.WRONG_STATE.because(
                     "the key or the policy changed while the new version was being saved, so that stays as "
-                            + GovernedAction.quoted(AddedKeys.label(version))
+                            + KeyWording.quoted(AddedKeys.label(version))
                             + " and replaces nothing: check the key, and try again");
         }
         byte[] approval = inserted.get(0).event.build().approvalHash();

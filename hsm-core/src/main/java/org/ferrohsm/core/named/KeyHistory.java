@@ -28,7 +28,7 @@ import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.crypto.object.PolicyTags;
 
 /**
- * What the store's log says of a key that is gone.
+ * The history, from the store's log, of a key that is gone.
  *
  * @param changes the records that made, changed and destroyed it, oldest first
  * @param blindUntil the time before which the log knows nothing, because of a restore or of pruning; 0 if it is complete

@@ -10,7 +10,10 @@ import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.text.Spelling;
 import org.ferrohsm.crypto.object.PolicyTags;
 
-/** A key with a tag that the policy does not mention can do nothing, and only the quorum can mend that. */
+/**
+ * The check that a key gets only tags that the policy mentions. A key with another tag can do nothing, and only the quorum can mend
+ * that.
+ */
 public final class KnownTags {
     private static final int MOST_TYPOS = 2;
 

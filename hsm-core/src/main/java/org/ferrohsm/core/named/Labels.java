@@ -13,7 +13,10 @@ import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyStatus;
 import org.ferrohsm.crypto.object.VersionId;
 
-/** Invariant 2: only the newest version has the plain label. The others are {@code NAME@N}, and none takes its place. */
+/**
+ * Assigns the labels of versions: only the newest has the plain label (invariant 2). The others are {@code NAME@N}, and none takes
+ * its place.
+ */
 final class Labels {
     private final Draft draft;
     private final NamedKey key;

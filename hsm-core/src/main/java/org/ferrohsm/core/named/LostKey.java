@@ -12,7 +12,7 @@ import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.token.DestroyedKeys;
 import org.ferrohsm.core.token.DestroyedKeys.Last;
 import org.ferrohsm.core.token.KeyStates;
@@ -183,6 +183,6 @@ record LostKey(
         return name().isEmpty()
                 ? "the key without a label"
                 : (number() == 1 && !Version.isReplaced(key.attributes()) ? "" : "version " + number() + " of ")
-                        + "the key " + GovernedAction.quoted(name());
+                        + "the key " + KeyWording.quoted(name());
     }
 }

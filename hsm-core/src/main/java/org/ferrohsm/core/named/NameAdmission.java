@@ -15,7 +15,7 @@ import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.ActivePolicy;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.policy.FetchRules;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.named.Reservations.Reservation;
@@ -23,7 +23,10 @@ import org.ferrohsm.core.token.TokenKeys;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KmipKey;
 
-/** Invariant 7 for a change by name: only the administration gives a protected name a key, and nothing foreign gets its labels or CKA_IDs. */
+/**
+ * The check of a change by name against protected names (invariant 7). Only the administration gives such a name a key, and no
+ * foreign object gets its labels or CKA_IDs.
+ */
 final class NameAdmission {
     private NameAdmission() {}
 
@@ -41,12 +44,12 @@ final class NameAdmission {
                 return Optional.empty();
             }
             throw Reason.POLICY_DENIED.because("the policy protects the name "
-                    + GovernedAction.quoted(covering.get().name()) + ", so no other key can have the label "
-                    + GovernedAction.quoted(name) + ": choose another");
+                    + KeyWording.quoted(covering.get().name()) + ", so no other key can have the label "
+                    + KeyWording.quoted(name) + ": choose another");
         }
         if (covering.isPresent() && !succeeds && !mayReuse(draft, covering.get(), arriving)) {
             requireAdministration(
-                    draft, "the policy protects the name " + GovernedAction.quoted(name) + ", so its next key");
+                    draft, "the policy protects the name " + KeyWording.quoted(name) + ", so its next key");
         }
         return covering;
     }
@@ -151,7 +154,7 @@ final class NameAdmission {
         for (Step step : draft.steps(Action.RENAME)) {
             String label = Version.labelOf(draft.change.after(step.object()));
             if (!label.equals(step.detail) && reservation(draft, label).isPresent()) {
-                throw Reason.POLICY_DENIED.because("the policy protects the name " + GovernedAction.quoted(label)
+                throw Reason.POLICY_DENIED.because("the policy protects the name " + KeyWording.quoted(label)
                         + ", which an older version would get: choose another label");
             }
         }

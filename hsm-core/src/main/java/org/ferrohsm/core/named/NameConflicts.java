@@ -9,7 +9,10 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.VersionId;
 
-/** What stands under a protected name without belonging to its key. Earlier releases let it in, or it was there before the policy. */
+/**
+ * Finds the objects under a protected name that do not belong to its key. Earlier releases let it in, or it was there before the
+ * policy.
+ */
 final class NameConflicts {
     private NameConflicts() {}
 

@@ -20,6 +20,7 @@ import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.CallBytes;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.named.Reservations.Objection;
@@ -43,7 +44,10 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.jspecify.annotations.Nullable;
 
-/** Invariant 7: a quorum guards a name, and a key keeps its restrictions. This is the side of PKCS#11, and {@link NameAdmission} that of named keys. */
+/**
+ * The check of PKCS#11 calls against protected names: a quorum guards a name, and a key keeps its restrictions (invariant 7). This
+ * is the side of PKCS#11, and {@link NameAdmission} that of named keys.
+ */
 public record NameGuard(Gate gate, Governance governance, KeyRecords records, ObjectRows objectRows, ValueIndex index)
         implements ObjectGuard {
     /**
@@ -274,7 +278,7 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
         UUID token = access.token();
         Reservations.Reservation reserved = ask(access, each -> each.of(name))
                 .orElseThrow(() -> Fault.KEY_HANDLE_INVALID.because(
-                        "the policy does not protect the name " + GovernedAction.quoted(name)));
+                        "the policy does not protect the name " + KeyWording.quoted(name)));
         policy(token).flatMap(policy -> policy.ruleNaming(name)).ifPresent(rule -> {
             throw Fault.ACTION_PROHIBITED.because(rule.named() + " lists this label: remove it from the policy first");
         });
@@ -282,20 +286,12 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
             throw Fault.ACTION_PROHIBITED.because(
                     "a protected key still has this name, perhaps in the archive or the trash: destroy it, or change its tags");
         }
-        String text = "stop protecting the name " + GovernedAction.quoted(name)
+        String text = "stop protecting the name " + KeyWording.quoted(name)
                 + ", so that any user can give it to a key without tags";
         byte[] subject = name.getBytes(StandardCharsets.UTF_8);
         governance.perform(
-                new GovernedAction(
-                        token,
-                        Gate.requester(session),
-                        AuditAction.KEY_STATE,
-                        GovernedOperation.STATE,
-                        null,
-                        null,
-                        null,
-                        null,
-                        text),
+                GovernedAction.onToken(
+                        token, Gate.requester(session), AuditAction.KEY_STATE, GovernedOperation.STATE, text),
                 CallBytes.digest(Binding.of("ferrohsm unreserve")
                         .with(subject)
                         .with(reserved.highest())

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.text.ShellCommand;
 import org.ferrohsm.core.token.TokenAccess;
@@ -21,7 +22,7 @@ import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.crypto.object.PolicyTags;
 
 /**
- * What stands under a protected name or CKA_ID without belonging to its key, and the copies that escape the key's rules.
+ * Reports the foreign objects under a protected name or CKA_ID, and the copies that escape the key's rules.
  *
  * @param isInForce whether this is about the token as it is, where {@code key repair} can help, and not about a change
  */
@@ -43,7 +44,7 @@ record NameInspection(NameGuard guard, TokenAccess access, PolicyDocument policy
                 .map(Version::key)
                 .ifPresent(current -> ask(reserved -> reserved.of(key.name()))
                         .filter(reserved -> !PolicyTags.of(current.attributes()).containsAll(reserved.tags()))
-                        .ifPresent(reserved -> found.add("the current version of " + GovernedAction.quoted(key.name())
+                        .ifPresent(reserved -> found.add("the current version of " + KeyWording.quoted(key.name())
                                 + " lacks tags that an earlier one had (" + String.join(", ", reserved.tags())
                                 + "): unless that was approved, suspend it and see "
                                 + ShellCommand.of("ferrohsm audit show").option("--key", key.name()))));
@@ -61,7 +62,7 @@ record NameInspection(NameGuard guard, TokenAccess access, PolicyDocument policy
                         toId(key, object),
                         ask(reserved -> reserved.behindOlderKeys(object))
                                 .map(what -> "too many older keys have the " + what + " of "
-                                        + GovernedAction.quoted(object)
+                                        + KeyWording.quoted(object)
                                         + " for the policy to protect it: give them other "
                                         + what + "s"))
                 .flatMap(Optional::stream)
@@ -97,7 +98,7 @@ record NameInspection(NameGuard guard, TokenAccess access, PolicyDocument policy
         if (stored.isEmpty() && (KmipKey.is(copy.attributes()) || KmipKey.is(key.attributes()))) {
             return Optional.empty();
         }
-        String isCopy = "the key " + GovernedAction.quoted(copy) + " is a copy of " + GovernedAction.quoted(key);
+        String isCopy = "the key " + KeyWording.quoted(copy) + " is a copy of " + KeyWording.quoted(key);
         Set<String> tags = PolicyTags.of(key.attributes());
         if (!PolicyTags.of(copy.attributes()).containsAll(tags)) {
             boolean getsThemNow = stored.filter(
@@ -121,7 +122,7 @@ record NameInspection(NameGuard guard, TokenAccess access, PolicyDocument policy
                                 && (object.holdsSecret()
                                         || reserved.covering(key.name()).isEmpty())))
                 .map(
-                        objection -> "the " + EffectText.kind(object) + " " + GovernedAction.quoted(object)
+                        objection -> "the " + EffectText.kind(object) + " " + KeyWording.quoted(object)
                                 + " has the CKA_ID of another key, which the policy protects: destroy it, or give it another CKA_ID");
     }
 

@@ -20,7 +20,7 @@ import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.store.api.ObjectPosition;
 
-/** Everything that has one name, as it was at one moment. */
+/** A snapshot of all objects that have one name. */
 public final class NamedKey {
     private static final int ETAG_BYTES = 12;
 

@@ -89,7 +89,7 @@ public record NamedKeys(
         return apply(session, change, digest, true);
     }
 
-    /** The same for one of many imports. A new name does not wait for a place, so the caller must wait for all keys in the end. */
+    /** Like {@link #apply}, for one of many imports. A new name does not wait for a place, so the caller must wait for all keys in the end. */
     public Applied applyInBulk(Session session, NamedChange change) {
         return apply(session, change, "", false);
     }

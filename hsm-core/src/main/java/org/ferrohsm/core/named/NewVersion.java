@@ -9,7 +9,7 @@ import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.Reason;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.named.Reservations.Reservation;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KmipKey;
@@ -59,7 +59,7 @@ final class NewVersion {
             return;
         }
         history = ", which the token has had as "
-                + GovernedAction.quoted(VersionId.family(past.keys().get(0))) + " and restricts as before";
+                + KeyWording.quoted(VersionId.family(past.keys().get(0))) + " and restricts as before";
         if (draft.policy
                 .flatMap(activePolicy -> past.exempted(activePolicy.policy(), past.restrict(secret)))
                 .isPresent()) {
@@ -131,7 +131,7 @@ final class NewVersion {
                     .reduce(
                             Restrictions.withTags(asked, inherited),
                             (all, former) -> Restrictions.withTags(all, PolicyTags.of(former)));
-            detail = ", " + origin + " with " + GovernedAction.retagging(AttributeSet.EMPTY, tagged);
+            detail = ", " + origin + " with " + KeyWording.retagging(AttributeSet.EMPTY, tagged);
         }
     }
 

@@ -11,7 +11,7 @@ import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.named.Reservations.Reservation;
 import org.ferrohsm.crypto.object.VersionId;
 
-/** Invariant 1: a name and a number mean one key. */
+/** Assigns the numbers of versions, so that a name and a number mean one key (invariant 1). */
 public final class Numbers {
     private Numbers() {}
 

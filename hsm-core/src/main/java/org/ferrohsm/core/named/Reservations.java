@@ -16,6 +16,7 @@ import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.KeyFacts;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
@@ -114,10 +115,10 @@ final class Reservations {
      */
     Optional<Objection> toNewLabel(HsmObject object, Predicate<HsmObject> leaves) {
         return covering(Spellings.of(object)).flatMap(reserved -> {
-            String protects = "the policy protects the name " + GovernedAction.quoted(reserved.name);
+            String protects = "the policy protects the name " + KeyWording.quoted(reserved.name);
             if (object.holdsSecret()) {
                 return Optional.of(new Objection(
-                        protects + ", so no other key can have the label " + GovernedAction.quoted(Spellings.of(object))
+                        protects + ", so no other key can have the label " + KeyWording.quoted(Spellings.of(object))
                                 + ": choose another, or use `ferrohsm key rotate` or `key generate`",
                         reserved.isCertain));
             }
@@ -125,7 +126,7 @@ final class Reservations {
             if (!isOwn(object, reserved, keys)) {
                 return Optional.of(new Objection(
                         protects + ", and this " + EffectText.kind(object) + " is not for its key with the label "
-                                + GovernedAction.quoted(object) + ": choose another label",
+                                + KeyWording.quoted(object) + ": choose another label",
                         reserved.isCertain
                                 && !(keys.hasUnread()
                                         && publicKeys(object, reserved).isEmpty())));
@@ -174,8 +175,8 @@ final class Reservations {
                 .flatMap(name -> of(name).stream())
                 .filter(reserved -> isForeign(object, reserved))
                 .findFirst()
-                .map(reserved -> "the " + EffectText.kind(object) + " " + GovernedAction.quoted(label)
-                        + " does not belong to the key " + GovernedAction.quoted(reserved.name)
+                .map(reserved -> "the " + EffectText.kind(object) + " " + KeyWording.quoted(label)
+                        + " does not belong to the key " + KeyWording.quoted(reserved.name)
                         + (reserved.isCertain ? ", which the policy protects" : ""));
     }
 

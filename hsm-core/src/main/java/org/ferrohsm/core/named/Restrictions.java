@@ -17,7 +17,7 @@ import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.VersionId;
 import org.jspecify.annotations.Nullable;
 
-/** What limits the use of a key, and is to limit its value under any other name. */
+/** The attributes that limit the use of a key, and must also limit its value under any other name. */
 final class Restrictions {
     private static final List<Long> PERMITS = List.of(
             Cka.CKA_SIGN,
@@ -51,7 +51,7 @@ final class Restrictions {
                 .build();
     }
 
-    /** The same with its restrictions. */
+    /** The attributes of a key that say what it is, with those that restrict it. */
     static AttributeSet of(AttributeSet key) {
         return some(key, Stream.of(PERMITS, DEMANDS, LIMITS).flatMap(List::stream))
                 .putAll(identity(key))

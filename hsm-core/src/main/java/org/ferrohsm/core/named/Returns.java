@@ -18,6 +18,7 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.policy.LifecycleRule;
 import org.ferrohsm.core.named.Reservations.Reservation;
 import org.ferrohsm.core.token.Identities;
@@ -172,11 +173,11 @@ final class Returns {
                         .containsAll(policy.rulesFor(GovernedAction.facts(lost.key()))))
                 .isPresent();
         return "recover " + lost.title() + " (" + String.join(", ", terms) + ")"
-                + (Version.labelOf(secret).equals(lost.name()) ? "" : " as " + GovernedAction.quoted(secret))
+                + (Version.labelOf(secret).equals(lost.name()) ? "" : " as " + KeyWording.quoted(secret))
                 + (exempts ? ", which exempts it from a policy rule" : "")
                 + takenName
-                        .map(name -> ", without the KMIP Name " + GovernedAction.quoted(name)
-                                + ", which another key has now")
+                        .map(name ->
+                                ", without the KMIP Name " + KeyWording.quoted(name) + ", which another key has now")
                         .orElse("")
                 + ": " + lost.history();
     }

@@ -97,7 +97,7 @@ final class Rows {
         return findAll(templates).stream().filter(confinement::sees).toList();
     }
 
-    /** The same, with what a remote client does not see. */
+    /** Like {@link #find}, with what a remote client does not see. */
     List<HsmObject> findAll(Template... templates) {
         List<HsmObject> known = found.get(List.of(templates));
         for (int attempt = 1; known == null; attempt++) {

@@ -75,15 +75,12 @@ public record SharedVersions(NamedKeys named) {
             } else {
                 named.governance()
                         .perform(
-                                new GovernedAction(
+                                GovernedAction.onKey(
                                         access.token(),
                                         Gate.requester(session),
                                         AuditAction.KEY_SHARE,
                                         operation,
                                         key,
-                                        null,
-                                        null,
-                                        null,
                                         text),
                                 CallBytes.digest(group),
                                 work);

@@ -12,11 +12,11 @@ import org.ferrohsm.core.admin.NamedChange.Target;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyState;
 
-/** Which objects a target means for a change. */
+/** Resolves the target of a change to its objects. */
 final class Targets {
     private static final int MOST_LISTED = 8;
 
@@ -121,7 +121,7 @@ final class Targets {
             throw Fault.TEMPLATE_INCOMPLETE.because("more than one key matches; choose one with --id or --unique-id: "
                     + found.stream()
                             .limit(MOST_LISTED)
-                            .map(each -> GovernedAction.quoted(each) + ", id "
+                            .map(each -> KeyWording.quoted(each) + ", id "
                                     + HexFormat.of().formatHex(each.attributes().bytes(Cka.CKA_ID)) + ", unique id "
                                     + each.id())
                             .collect(Collectors.joining("; ")));

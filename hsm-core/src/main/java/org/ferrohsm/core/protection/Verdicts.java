@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.ferrohsm.core.admin.ProtectionOperations.KeyVerdict;
 import org.ferrohsm.core.admin.ProtectionOperations.Report;
 import org.ferrohsm.core.admin.ProtectionOperations.Standing;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.policy.MatchingRules;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.protection.KeySurvey.Keys;
@@ -141,7 +141,7 @@ final class Verdicts {
 
     /** Whoever creates a key chooses its label, which must not pass for a verdict. */
     private static String shown(String label) {
-        return label.matches("[\\w./@*-]{1,64}") ? label : GovernedAction.quoted(label);
+        return label.matches("[\\w./@*-]{1,64}") ? label : KeyWording.quoted(label);
     }
 
     private String unverifiable(Set<KeyTraits> keys) {

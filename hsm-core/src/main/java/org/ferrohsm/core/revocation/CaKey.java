@@ -23,6 +23,7 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.named.KeyLookup;
 import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.core.named.PartLookup;
@@ -59,7 +60,7 @@ public record CaKey(NamedKeys named, Session session, HsmObject key, Engines eng
         return storedCertificate()
                 .orElseThrow(
                         () -> Fault.OBJECT_HANDLE_INVALID.because(
-                                GovernedAction.version(key)
+                                KeyWording.version(key)
                                         + " has no certificate of its own: create one with `ferrohsm cert self-sign --ca`, or use `ferrohsm cert import`"));
     }
 
@@ -78,7 +79,7 @@ public record CaKey(NamedKeys named, Session session, HsmObject key, Engines eng
     /** Refuses a certificate or a list in DER that another key has signed. {@code what} names it. */
     void requireSigned(byte[] der, String what) {
         if (!X509.read(der, what, this::hasSigned)) {
-            throw Fault.SIGNATURE_INVALID.because(what + " was not signed by " + GovernedAction.version(key)
+            throw Fault.SIGNATURE_INVALID.because(what + " was not signed by " + KeyWording.version(key)
                     + ": choose the CA that did, or its version as NAME@NUMBER");
         }
     }

@@ -20,6 +20,7 @@ import org.ferrohsm.core.admin.AuthorityOperations.Revocation;
 import org.ferrohsm.core.admin.AuthorityOperations.RevocationReason;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.RowUpdates.Planned;
 import org.ferrohsm.core.governance.RowUpdates.Update;
@@ -109,7 +110,7 @@ final class CaRows {
         }
         return Optional.of(issued(0).issuer())
                 .filter(name -> !name.isEmpty() && !name.equals(wanted.canonicalName()))
-                .map(name -> GovernedAction.quoted(summary.subject()));
+                .map(name -> KeyWording.quoted(summary.subject()));
     }
 
     void put(ListIssuer issuer) {

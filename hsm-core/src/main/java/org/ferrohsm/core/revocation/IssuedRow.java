@@ -11,7 +11,7 @@ import org.ferrohsm.audit.cbor.RowFields;
 import org.ferrohsm.core.admin.AuthorityOperations.Issued;
 import org.ferrohsm.core.admin.AuthorityOperations.Revocation;
 import org.ferrohsm.core.admin.AuthorityOperations.RevocationReason;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,8 +51,8 @@ record IssuedRow(BigInteger serial, String subject, String issuer, long notAfter
 
     /** For approvers. Only our own words stand outside the quotes. */
     String inWords(RevocationReason reason) {
-        return (isAuthority ? "the CA " : "") + GovernedAction.quoted(subject) + " (serial " + serial.toString(16)
-                + ", " + reason + ")";
+        return (isAuthority ? "the CA " : "") + KeyWording.quoted(subject) + " (serial " + serial.toString(16) + ", "
+                + reason + ")";
     }
 
     byte[] encode() {

@@ -16,7 +16,7 @@ import org.ferrohsm.audit.cbor.CborWriter;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.cbor.RowFields;
 import org.ferrohsm.core.governance.CertificateWording;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.approval.ShownText;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +68,7 @@ record ListIssuer(byte[] name, byte[] keyIdentifier) {
 
     /** Two names can look alike, so the digest of the bytes is shown too. */
     String inWords() {
-        return CertificateWording.name(new X500Principal(name)) + " (SHA-256 " + GovernedAction.fingerprint(name)
+        return CertificateWording.name(new X500Principal(name)) + " (SHA-256 " + KeyWording.fingerprint(name)
                 + (keyIdentifier.length == 0
                         ? ", no key identifier)"
                         : ", key identifier " + ShownText.quoted(HexFormat.of().formatHex(keyIdentifier)) + ")");

@@ -23,7 +23,7 @@ import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.CertificateWording;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.RowUpdates.Planned;
 import org.ferrohsm.core.service.CryptoService;
 import org.ferrohsm.core.service.DescribedSigning;
@@ -192,7 +192,7 @@ public record RevocationLists(Revocations revocations, CryptoService crypto) {
                 content.encode(signature.algorithm(), own.keyIdentifier()),
                 signature,
                 "sign a revocation list of " + CertificateWording.name(own.name()) + " with "
-                        + GovernedAction.version(ca.key())
+                        + KeyWording.version(ca.key())
                         + ", valid from " + Instant.ofEpochMilli(start) + " until "
                         + Instant.ofEpochMilli(content.nextUpdate()) + ", which " + changes(state));
     }
@@ -208,7 +208,7 @@ public record RevocationLists(Revocations revocations, CryptoService crypto) {
 
     static void requireSignsLists(CertificateFacts own) {
         if (!own.signsLists()) {
-            throw Fault.KEY_FUNCTION_NOT_PERMITTED.because("the certificate of " + GovernedAction.quoted(own.owner())
+            throw Fault.KEY_FUNCTION_NOT_PERMITTED.because("the certificate of " + KeyWording.quoted(own.owner())
                     + (own.isAuthority() ? " lacks the key usage cRLSign" : " is not a CA certificate")
                     + ", so verifiers would reject its lists: have it issued again with --ca");
         }

@@ -22,6 +22,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.GovernedUse;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.RowUpdates;
 import org.ferrohsm.core.governance.RowUpdates.Planned;
@@ -93,7 +94,7 @@ public record Revocations(Registry registry, RowUpdates updates, Clock clock) {
             }
             if (!row.issuer().equals(IssuedRow.canonical(own.name()))) {
                 throw Fault.ACTION_PROHIBITED.because(
-                        "the CA issued it under another name than " + GovernedAction.quoted(own.owner())
+                        "the CA issued it under another name than " + KeyWording.quoted(own.owner())
                                 + ", so verifiers would not look for it in the list: import the CA's earlier certificate");
             }
             long now = clock.instant().truncatedTo(ChronoUnit.SECONDS).toEpochMilli();
@@ -149,7 +150,7 @@ public record Revocations(Registry registry, RowUpdates updates, Clock clock) {
                 return new Planned<>(0L, Optional.empty());
             }
             rows.omit(ended);
-            String text = "let the revocation list " + ca.id() + " of " + GovernedAction.version(ca.key()) + " omit "
+            String text = "let the revocation list " + ca.id() + " of " + KeyWording.version(ca.key()) + " omit "
                     + ended.size() + " revoked " + (ended.size() == 1 ? "certificate" : "certificates")
                     + " that ended before "
                     + Instant.ofEpochMilli(before)
@@ -170,7 +171,7 @@ public record Revocations(Registry registry, RowUpdates updates, Clock clock) {
             }
             rows.put(wanted);
             String text = "CHANGE THE ISSUER of the revocation list " + ca.id() + " from " + former.get() + " to "
-                    + wanted.inWords() + ", because the certificate of " + GovernedAction.version(ca.key())
+                    + wanted.inWords() + ", because the certificate of " + KeyWording.version(ca.key())
                     + " has changed. Verifiers will then find no list for the certificates that were issued before;"
                     + " to keep it, import the CA's earlier certificate";
             return rows.saved(
@@ -181,16 +182,8 @@ public record Revocations(Registry registry, RowUpdates updates, Clock clock) {
     }
 
     private static GovernedAction administered(CaKey ca, AuditAction action, String text) {
-        return new GovernedAction(
-                ca.session().access().token(),
-                Gate.requester(ca.session()),
-                action,
-                GovernedOperation.STATE,
-                null,
-                null,
-                null,
-                null,
-                text);
+        return GovernedAction.onToken(
+                ca.session().access().token(), Gate.requester(ca.session()), action, GovernedOperation.STATE, text);
     }
 
     public AuthorityStatus status(CaKey ca) {

@@ -22,8 +22,8 @@ import org.ferrohsm.crypto.engine.RunningCall;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls that wait for approval: in an asynchronous session until somebody asks for them (PKCS#11 3.2 section 5.21), in
- * another for as long as the program's settings, or else this process's, say. Nobody who waits holds a lock or a transaction.
+ * The calls that wait for approval. In an asynchronous session they wait until the program asks for them (PKCS#11 3.2 section
+ * 5.21), and in other sessions for as long as the settings say. A waiting call holds no lock or transaction.
  */
 public final class AwaitedCalls {
     private static final long MILLIS_BETWEEN_LOOKS = 25;

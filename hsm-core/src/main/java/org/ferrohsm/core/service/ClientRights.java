@@ -21,6 +21,7 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.session.RemoteClient;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.mechanism.Flow;
@@ -199,7 +200,7 @@ public final class ClientRights {
                     session,
                     action,
                     object,
-                    "the label " + GovernedAction.quoted(name) + " is not among the keys of " + client.login());
+                    "the label " + KeyWording.quoted(name) + " is not among the keys of " + client.login());
         }
         if (name.isEmpty() || !object.isKey()) {
             return;
@@ -214,15 +215,10 @@ public final class ClientRights {
                     session,
                     action,
                     object,
-                    "the label " + GovernedAction.quoted(name) + " is not available: choose another");
+                    "the label " + KeyWording.quoted(name) + " is not available: choose another");
         }
         if (!rivals.isEmpty()) {
-            require(
-                    session,
-                    action,
-                    object,
-                    Right.ROTATE,
-                    "a second key with the label " + GovernedAction.quoted(name));
+            require(session, action, object, Right.ROTATE, "a second key with the label " + KeyWording.quoted(name));
         }
     }
 

@@ -17,7 +17,7 @@ import org.ferrohsm.crypto.mechanism.MechanismTable;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyPurpose;
 
-/** What follows from a new object's other attributes: computed where it was not given, and checked where it was. */
+/** Computes the attributes that follow from a new object's other attributes, and checks them where the caller gave them. */
 final class Completion {
     private static final int CHECK_VALUE = 3;
     private static final Set<Long> KEYS = Set.of(Cko.CKO_PUBLIC_KEY, Cko.CKO_PRIVATE_KEY, Cko.CKO_SECRET_KEY);

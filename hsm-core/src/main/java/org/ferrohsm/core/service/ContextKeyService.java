@@ -25,8 +25,8 @@ import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.primitive.Binding;
 
 /**
- * Uses of a key that works only with a context. The derived key lasts for one call and is never an object, so the key's own states,
- * rules and counts apply, and no program can ask for it.
+ * The operations with a key that works only with a context. The derived key lasts for one call and is never an object, so the key's
+ * own states, rules and counts apply, and no program can ask for it.
  */
 public record ContextKeyService(Gate gate, Engines engines) {
     /** One call with the key of {@code handle} and a context. */

@@ -170,7 +170,7 @@ public final class CryptoService {
     }
 
     /**
-     * The same for a C program, which may leave the IV of CKM_AES_GCM to the token.
+     * Like {@link #encryptInit}, for a C program, which may leave the IV of CKM_AES_GCM to the token.
      *
      * @param place whether it can be written over the program's zeros
      * @return the IV that is to stand where the program has left zeros; empty if none is

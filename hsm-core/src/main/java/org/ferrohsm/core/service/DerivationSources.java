@@ -60,7 +60,7 @@ final class DerivationSources {
         return rules.bound(keys, asked);
     }
 
-    /** The same for each key that the call makes: the parameters may have templates of their own. */
+    /** Like {@link #bound(ProfileRules, Template)}, for each key that the call makes: the parameters may have templates of their own. */
     List<Wish> bound(ProfileRules rules, Mechanism mechanism, List<Wish> wishes) {
         List<Wish> bound = new ArrayList<>();
         for (Wish wish : wishes) {

@@ -64,7 +64,7 @@ final class FormatGuard {
         return input;
     }
 
-    /** The same before the result leaves, when the input is known and the key may have got a certificate. */
+    /** Like {@link #admit}, before the result leaves, when the input is known and the key may have got a certificate. */
     void requireStill(Session session, PolicyEnforcer.Use use, @Nullable SignedInput input) {
         require(session, use, () -> input == null ? BARE : input.formats());
     }

@@ -11,8 +11,8 @@ import org.ferrohsm.core.session.Session;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The use of a key that the policy let go when it began. It may end long after, or give parts of its result for as long as
- * somebody likes, so it is asked for each of them whether that still holds.
+ * A use of a key that needed no approval when it began. It can last long and return its result in parts, so the policy is checked
+ * again for each part.
  */
 final class FreeUse implements Lease {
     private final Lease lease;

@@ -43,7 +43,7 @@ import org.ferrohsm.crypto.object.VersionId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What every use of a key passes: may this caller do this with this key? Whatever the answer, it is on record before the
+ * The check that every use of a key passes: whether this caller may do this with this key. The outcome is recorded before the
  * caller learns anything from the key.
  */
 public final class Gate {
@@ -396,7 +396,7 @@ public final class Gate {
         audit.refusals().closeSessions(handles);
     }
 
-    /** The same for one session, which many programs close after every operation. */
+    /** Like {@link #sessionsClosed}, for one session, which many programs close after every operation. */
     void sessionClosed(Session session) {
         leases.closeSession(session.handle());
         audit.refusals().closeSessions(Set.of(session.handle()));

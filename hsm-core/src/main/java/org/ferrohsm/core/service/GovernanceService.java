@@ -98,7 +98,7 @@ public final class GovernanceService {
         apply(session, text, List.of(modules), List.of());
     }
 
-    /** The same for a token with these clients, so that the request can say which of them lose keys. */
+    /** Like {@link #apply(Session, byte[], ModuleCode...)}, for a token with these clients, so that the request can say which of them lose keys. */
     public void apply(Session session, byte[] text, List<ModuleCode> modules, List<Client> clients) {
         requirePolicyProposer(session);
         keys.admit(
@@ -227,13 +227,13 @@ public final class GovernanceService {
         return explain(session, key, operation, mechanism, true);
     }
 
-    /** The same, for a caller who may leave the nonce to the token. */
+    /** Like {@link #explain(Session, long, GovernedOperation, Long)}, for a caller who may leave the nonce to the token. */
     public Decision explain(
             Session session, long key, GovernedOperation operation, @Nullable Long mechanism, boolean choosesNonce) {
         return explain(session, key, operation, mechanism, choosesNonce, null);
     }
 
-    /** The same with the message, so that modules can answer. */
+    /** Like {@link #explain(Session, long, GovernedOperation, Long)}, with the message, so that modules can answer. */
     public Decision explain(
             Session session,
             long key,

@@ -13,7 +13,7 @@ import org.ferrohsm.core.token.TokenDescription;
 import org.ferrohsm.core.token.Transactions;
 import org.jspecify.annotations.Nullable;
 
-/** Looks whether what is stored is what was written. */
+/** Checks that the store still has what was written to it. */
 public final class HealthService {
     /**
      * A token's state.

@@ -12,6 +12,7 @@ import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.CallBytes;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.profile.StateRules;
 import org.ferrohsm.core.profile.StateRules.Permission;
@@ -88,16 +89,13 @@ public record HeldKeys(Gate gate, Governance governance, Clock clock, SecureRand
                     key,
                     StateRules.refusal(state, "the key is " + state + ": " + StateGuard.advice(state, recoverable)));
         }
-        GovernedAction action = new GovernedAction(
+        GovernedAction action = GovernedAction.onKey(
                 session.access().token(),
                 Gate.requester(session),
                 AuditAction.KEY_FETCH,
                 GovernedOperation.FETCH,
                 key,
-                null,
-                null,
-                null,
-                "hand " + GovernedAction.version(key) + " to the client " + client);
+                "hand " + KeyWording.version(key) + " to the client " + client);
         return recoverable ? action.asRecovery(state) : action;
     }
 

@@ -5,12 +5,12 @@ package org.ferrohsm.core.service;
 import java.nio.charset.StandardCharsets;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.crypto.object.VersionId;
 
 /**
- * A key that was made under fewer rules than hold now, and does not do all that its attributes permit or protects less than they
- * say.
+ * A finding about a key that was made under fewer rules than apply now. It does less than its attributes permit, or is less
+ * protected than they say.
  *
  * @param key its attributes
  * @param kind what its owner should know
@@ -18,7 +18,7 @@ import org.ferrohsm.crypto.object.VersionId;
 public record KeyConcern(AttributeSet key, Kind kind) {
     /** What is wrong, with its remedy. */
     public String sentence() {
-        return "the key " + GovernedAction.quoted(VersionId.family(key)) + " " + kind.detail() + ": "
+        return "the key " + KeyWording.quoted(VersionId.family(key)) + " " + kind.detail() + ": "
                 + kind.advice(" --unique-id " + new String(key.bytes(Cka.CKA_UNIQUE_ID), StandardCharsets.UTF_8));
     }
 

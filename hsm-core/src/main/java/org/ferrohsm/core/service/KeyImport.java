@@ -12,7 +12,7 @@ import org.ferrohsm.crypto.mechanism.MechanismTable;
 import org.ferrohsm.crypto.mechanism.NewKey;
 import org.ferrohsm.crypto.mechanism.family.PrivateKeyFile;
 
-/** Private keys that come as files, in PKCS#8. */
+/** The import of private keys from PKCS#8. */
 public final class KeyImport {
     private final MechanismTable mechanisms;
 
@@ -35,7 +35,7 @@ public final class KeyImport {
     /** The templates that create a key pair, and its SubjectPublicKeyInfo. */
     public record Halves(Template publicKey, Template privateKey, byte[] publicKeyInfo) {}
 
-    /** The same without a token. */
+    /** Like {@link #halves(SecretBytes, Template, Template)}, without a token. */
     public static Halves halves(MechanismTable mechanisms, SecretBytes pkcs8, Template open, Template secret) {
         long keyType = PrivateKeyFile.keyType(pkcs8);
         KeyCodec codec = mechanisms.codec(keyType);

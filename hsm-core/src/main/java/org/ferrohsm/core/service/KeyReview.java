@@ -20,7 +20,7 @@ import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyPurpose;
 import org.jspecify.annotations.Nullable;
 
-/** Looks for stored keys that the rules of their token treat otherwise than their attributes say. */
+/** Finds stored keys that their token's rules restrict more, or protect less, than their attributes say. */
 public final class KeyReview {
     private final TokenAccess access;
     private final ProfileRules rules;

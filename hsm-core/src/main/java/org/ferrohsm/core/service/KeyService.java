@@ -254,7 +254,7 @@ public final class KeyService {
     }
 
     /**
-     * The same for a C program, which may leave the IV of CKM_AES_GCM to the token.
+     * Like {@link #wrap}, for a C program, which may leave the IV of CKM_AES_GCM to the token.
      *
      * @param place whether it can be written over the program's zeros
      * @return with the nonce that is to stand there, if one is

@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.core.fault.HsmException;
 
-/** One use of a key under a lease, which learns how it ends. */
+/** Runs one computation with a key, and tells its lease how that ended. */
 final class KeyUse {
     private KeyUse() {}
 

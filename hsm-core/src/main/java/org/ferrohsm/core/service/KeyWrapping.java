@@ -20,7 +20,7 @@ import org.ferrohsm.crypto.mechanism.Mechanism;
 import org.ferrohsm.crypto.mechanism.MechanismTable;
 import org.ferrohsm.crypto.object.HsmObject;
 
-/** How a key leaves under another (PKCS#11 3.2 sections 5.18.3 and 5.18.6). */
+/** The wrapping of one key under another (PKCS#11 3.2 sections 5.18.3 and 5.18.6). */
 final class KeyWrapping {
     private final MechanismTable mechanisms;
     private final Gate gate;

@@ -5,7 +5,7 @@ package org.ferrohsm.core.service;
 import java.util.List;
 
 /**
- * What C_GenerateKey or C_DeriveKey made, some of which may go back in the mechanism's parameter.
+ * The keys that C_GenerateKey or C_DeriveKey made. Some handles may be returned in the mechanism's parameter.
  *
  * @param handles the keys, in the order of the mechanism; 0 where the parameter has a place for a key that was not wanted
  * @param returnsFirst whether the first of them is the one that the function returns

@@ -18,9 +18,8 @@ import org.ferrohsm.crypto.mechanism.Mechanism;
 import org.ferrohsm.crypto.object.HsmObject;
 
 /**
- * How a process of messages begins, goes on and ends. Every message is a use of the key that passes the gate; a fault
- * ends the message and not the process, which its Final function ends. A key that asks for the PIN before each use asks
- * before each message.
+ * The common steps of message-based operations. Each message is a use of the key, and passes the gate. A fault ends only that
+ * message, and the Final function ends the operation. A key that needs the PIN for each use needs it for each message.
  */
 final class MessageFlow {
     private final Gate gate;

@@ -39,7 +39,7 @@ import org.ferrohsm.crypto.object.ObjectDraft;
 import org.ferrohsm.store.api.StoreWriter;
 import org.jspecify.annotations.Nullable;
 
-/** Where new, changed and removed objects go: into the store with a record each, or into the session's memory. */
+/** Stores new, changed and removed objects: in the store with an audit record each, or in the session's memory. */
 public final class ObjectKeeper {
     private final Gate gate;
     private final ObjectGuard guard;
@@ -120,7 +120,7 @@ public final class ObjectKeeper {
         return keepAll(session, action, mechanism, null, objects);
     }
 
-    /** The same for what was made with a key under {@code lease}, whose approval is spent in the same transaction. */
+    /** Like {@link #keepAll(Session, AuditAction, long, HsmObject...)}, for what was made with a key under {@code lease}, whose approval is spent in the same transaction. */
     long[] keepAll(Session session, AuditAction action, long mechanism, @Nullable Lease lease, HsmObject... objects) {
         boolean kept = false;
         try {

@@ -125,7 +125,7 @@ public final class ObjectService {
         keeper.requireWritable(session, object.onToken(), object.isPrivate());
     }
 
-    /** The same for an object that is to be written, which must also fit into the application's quota. */
+    /** Like {@link #requireWritable}, for an object that is to be written, which must also fit into the application's quota. */
     public void requireStorable(Session session, HsmObject object) {
         requireWritable(session, object);
         session.application().quota().requireSize(object.footprint());

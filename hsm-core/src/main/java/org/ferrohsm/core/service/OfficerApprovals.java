@@ -12,6 +12,7 @@ import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.object.HsmObject;
@@ -44,8 +45,8 @@ record OfficerApprovals(Gate gate) {
                 session,
                 GovernedOperation.TRUST,
                 before,
-                "trust " + GovernedAction.version(before) + " (" + before.id() + ")"
-                        + (value.length == 0 ? "" : ", whose SHA-256 is " + GovernedAction.fingerprint(value))
+                "trust " + KeyWording.version(before) + " (" + before.id() + ")"
+                        + (value.length == 0 ? "" : ", whose SHA-256 is " + KeyWording.fingerprint(value))
                         + (isCertificate ? "" : ", so that it can wrap keys that only a trusted key may wrap"));
     }
 
@@ -57,7 +58,7 @@ record OfficerApprovals(Gate gate) {
             AttributeValue template,
             String text,
             Governance.Work work) {
-        String what = "give " + GovernedAction.version(key) + " and its copies the " + Cka.name(attribute) + " " + text
+        String what = "give " + KeyWording.version(key) + " and its copies the " + Cka.name(attribute) + " " + text
                 + ", for good";
         Optional<GovernedAction> action = of(session, GovernedOperation.TEMPLATE, key, what);
         if (action.isEmpty()) {
@@ -91,16 +92,8 @@ record OfficerApprovals(Gate gate) {
         if (!administers(session, operation)) {
             return Optional.empty();
         }
-        return Optional.of(new GovernedAction(
-                session.access().token(),
-                Gate.requester(session),
-                AuditAction.OBJECT_CHANGE,
-                operation,
-                key,
-                null,
-                null,
-                null,
-                what));
+        return Optional.of(GovernedAction.onKey(
+                session.access().token(), Gate.requester(session), AuditAction.OBJECT_CHANGE, operation, key, what));
     }
 
     private boolean administers(Session session, GovernedOperation operation) {

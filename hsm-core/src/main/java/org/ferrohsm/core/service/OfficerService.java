@@ -20,8 +20,8 @@ import org.ferrohsm.crypto.object.ObjectResolver;
 import org.ferrohsm.crypto.object.TemplateDescription;
 
 /**
- * What the SO says of keys that others use. PKCS#11 hides private objects from the SO, whose PIN opens the token's key all the
- * same: here the SO names them by their attributes, and neither uses nor reads them.
+ * The SO's changes to keys that others use. PKCS#11 hides private objects from the SO, although the SO's PIN opens the token key.
+ * Here the SO names them by their attributes, and neither uses nor reads them.
  */
 public final class OfficerService {
     /** Uses by which the private half of a wrapping key would open what is wrapped for it in another way. */

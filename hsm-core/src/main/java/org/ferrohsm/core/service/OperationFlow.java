@@ -28,8 +28,8 @@ import org.ferrohsm.store.api.TokenStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an operation of a session begins, goes on and ends, whatever its kind: the order of the checks, and that a fault
- * ends it where a length query or too little room does not (PKCS#11 3.2 section 5.2).
+ * The common steps of a session's operations, whatever their kind. It fixes the order of the checks. A fault ends an operation, but
+ * a length query or a short buffer does not (PKCS#11 3.2 section 5.2).
  */
 final class OperationFlow {
     private final Gate gate;

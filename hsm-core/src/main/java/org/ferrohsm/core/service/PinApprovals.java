@@ -15,6 +15,7 @@ import org.ferrohsm.core.governance.CallBytes;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.Grants;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.secret.SecretBytes;
@@ -94,16 +95,8 @@ public final class PinApprovals {
                 + session.access().holder()
                 + " has chosen, who can then do all that the SO can; approve only if somebody who should be SO has read"
                 + " this request's id to you";
-        GovernedAction action = new GovernedAction(
-                token,
-                Gate.requester(session),
-                AuditAction.SO_PIN_RESET,
-                GovernedOperation.PIN,
-                null,
-                null,
-                null,
-                null,
-                what);
+        GovernedAction action = GovernedAction.onToken(
+                token, Gate.requester(session), AuditAction.SO_PIN_RESET, GovernedOperation.PIN, what);
         return change -> governance.perform(
                 action, admin.pins().digestAsSuccessor(token, Holder.SO, pin), tx -> List.of(change.make(tx)));
     }
@@ -118,8 +111,8 @@ public final class PinApprovals {
 
     private Carrier voted(Session session, AuditAction action, String what, String bound) {
         UUID token = session.access().token();
-        GovernedAction governed = new GovernedAction(
-                token, Gate.requester(session), action, GovernedOperation.PIN, null, null, null, null, what);
+        GovernedAction governed =
+                GovernedAction.onToken(token, Gate.requester(session), action, GovernedOperation.PIN, what);
         return change -> governance.perform(governed, CallBytes.digest(bound.getBytes(StandardCharsets.UTF_8)), tx -> {
             // Otherwise a PIN could count as confirmed without votes.
             if (governingPins(governance.activePolicy(tx, token)).isEmpty()) {
@@ -138,7 +131,7 @@ public final class PinApprovals {
                 .flatMap(policy -> policy.rules().stream())
                 .filter(rule -> rule.accounts().contains(holder.name()))
                 .forEach(rule -> grants.add(
-                        "the rule " + GovernedAction.quoted(rule.name()) + " admits " + holder.name() + " by name"));
+                        "the rule " + KeyWording.quoted(rule.name()) + " admits " + holder.name() + " by name"));
         return Grants.after(what, grants);
     }
 

@@ -33,7 +33,7 @@ import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.jspecify.annotations.Nullable;
 
-/** What a token's policy says of what is done in sessions, and how that goes on: freely, with an approval, or not at all. */
+/** Applies a token's policy to the calls of sessions. A call goes on freely, goes on with an approval, or is refused. */
 final class PolicyEnforcer {
     private static final Map<AuditAction, GovernedOperation> OPERATIONS = Map.of(
             AuditAction.SIGN, GovernedOperation.SIGN,
@@ -98,7 +98,7 @@ final class PolicyEnforcer {
                 : new GovernedUse(governance, governedAction);
     }
 
-    /** The same for a use that the key's rules let go. */
+    /** Like {@link #governed}, for a use that the key's rules let go. */
     GovernedUse governedAnyway(Session session, Use use) {
         return new GovernedUse(governance, action(session, use));
     }
@@ -203,7 +203,7 @@ final class PolicyEnforcer {
                 || (!random && !session.access().rules().has(Rule.IV_ONCE));
     }
 
-    /** Whether the policy lets a deed go; FUNCTION_REJECTED, recorded, if it forbids it. */
+    /** Whether the policy lets an operation go; FUNCTION_REJECTED, recorded, if it forbids it. */
     private boolean isFree(
             Session session, @Nullable ActivePolicy activePolicy, GovernedAction governedAction, HsmObject key) {
         long mechanism = governedAction.mechanism() == null ? 0 : governedAction.mechanism();
@@ -231,16 +231,8 @@ final class PolicyEnforcer {
         if (copies.isOutdated(session.access(), activePolicy.policy(), key)) {
             return false;
         }
-        GovernedAction leaving = new GovernedAction(
-                session.access().token(),
-                Gate.requester(session),
-                AuditAction.KEY_WRAP,
-                GovernedOperation.EXPORT,
-                key,
-                null,
-                null,
-                null,
-                null);
+        GovernedAction leaving = GovernedAction.onKey(
+                session.access().token(), Gate.requester(session), AuditAction.KEY_WRAP, GovernedOperation.EXPORT, key);
         return governance.decide(activePolicy, leaving) instanceof Decision.Allow allow
                 && allow.limits().isEmpty();
     }
@@ -262,16 +254,12 @@ final class PolicyEnforcer {
     }
 
     private static GovernedAction destruction(Session session, HsmObject key) {
-        return new GovernedAction(
+        return GovernedAction.onKey(
                 session.access().token(),
                 Gate.requester(session),
                 AuditAction.OBJECT_DESTROY,
                 GovernedOperation.DESTROY,
-                key,
-                null,
-                null,
-                null,
-                null);
+                key);
     }
 
     /**
@@ -290,8 +278,7 @@ final class PolicyEnforcer {
             byte[] data,
             TokenAdmin.Carrier alone) {
         ActivePolicy activePolicy = governance.activePolicy(token);
-        GovernedAction governedAction =
-                new GovernedAction(token, requester, action, operation, null, null, null, null, what);
+        GovernedAction governedAction = GovernedAction.onToken(token, requester, action, operation, what);
         return activePolicy == null || governance.decide(activePolicy, governedAction) instanceof Decision.Allow
                 ? alone
                 : change -> governance.perform(governedAction, data, tx -> List.of(change.make(tx)));
@@ -352,15 +339,12 @@ final class PolicyEnforcer {
             return Optional.empty();
         }
         return UseChanges.describe(before, after)
-                .map(what -> new GovernedAction(
+                .map(what -> GovernedAction.onKey(
                         session.access().token(),
                         Gate.requester(session),
                         action,
                         GovernedOperation.ATTRIBUTES,
                         before,
-                        null,
-                        null,
-                        null,
                         what));
     }
 

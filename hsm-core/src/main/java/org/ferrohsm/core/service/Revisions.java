@@ -7,7 +7,10 @@ import java.util.Optional;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.TokenStore;
 
-/** What a client needs to see for itself whether the store has changed (ADR 31). It does without if the store cannot tell. */
+/**
+ * The store's revision, by which a client sees for itself whether the store has changed (ADR 31). It does without if the store
+ * cannot tell.
+ */
 public final class Revisions {
     /** Not the number of any revision. */
     public static final long NONE = TokenStore.NO_REVISION;

@@ -245,7 +245,7 @@ public final class SessionService {
         }
     }
 
-    /** The same with the first PIN of a person's {@link PinRequest}, or with that in place of one that is forgotten or locked. */
+    /** Like {@link #addUser}, with the first PIN of a person's {@link PinRequest}, or with that in place of one that is forgotten or locked. */
     public void addRequestedUser(Session session, String text, boolean replace) {
         TokenDescription token = token(session);
         try (SecretBytes tokenKey = officersKey(session)) {

@@ -26,7 +26,7 @@ import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.crypto.object.PolicyTags;
 
-/** What every use of a share passes on a co-signer: its attributes, the profile, its state and the token's own policy. */
+/** The check that every use of a share passes on a co-signer: its attributes, the profile, its state and the token's own policy. */
 public final class ShareGate {
     private final Gate gate;
     private final Governance governance;

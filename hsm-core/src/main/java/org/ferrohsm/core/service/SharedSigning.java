@@ -28,7 +28,10 @@ import org.ferrohsm.crypto.mechanism.family.SharedSignatures;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.SharedKey;
 
-/** Signatures with the front's keys, which have no secret: consent comes first, then the co-signers are asked, and then the use is settled (ADR 46). */
+/**
+ * Signing with a front's keys, which have no secret. The approval is checked first, then the co-signers are asked, and then the use
+ * is recorded (ADR 46).
+ */
 public final class SharedSigning {
     /** As for a call of the HTTP service that waits. */
     private static final int MAX_SAVED = 64 * 1024;

@@ -9,7 +9,7 @@ import org.ferrohsm.crypto.mechanism.KeyDeriver;
 import org.ferrohsm.crypto.mechanism.KeySetDeriver;
 import org.ferrohsm.crypto.object.HsmObject;
 
-/** A derivation of one key as a set of one. */
+/** An adapter from a derivation of one key to a derivation of a set. */
 record SingleDeriver(KeyDeriver deriver) implements KeySetDeriver {
     @Override
     public List<Wish> wishes(HsmObject base, Template template, long keyType, MechanismParameters parameters) {

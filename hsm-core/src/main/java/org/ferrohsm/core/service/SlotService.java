@@ -148,7 +148,7 @@ public final class SlotService {
         return listedSlotIds(CallerSettings.NONE);
     }
 
-    /** The same for a program with settings of its own. */
+    /** Like {@link #listedSlotIds()}, for a program with settings of its own. */
     public long[] listedSlotIds(CallerSettings settings) {
         if (remote != null) {
             requireOwn(remote, remote.slot());

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.CkDate;
 import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.crypto.object.HsmObject;
 
 /** Changes of the attributes that switch a key's uses off and on. */
@@ -55,6 +55,6 @@ final class UseChanges {
         }
         return changes.isEmpty()
                 ? Optional.empty()
-                : Optional.of("set " + String.join(", ", changes) + " for " + GovernedAction.version(before));
+                : Optional.of("set " + String.join(", ", changes) + " for " + KeyWording.version(before));
     }
 }

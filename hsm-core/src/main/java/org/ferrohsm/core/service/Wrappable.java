@@ -9,7 +9,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.token.Matching;
 import org.ferrohsm.crypto.object.HsmObject;
 
-/** Which key may be wrapped by which other, by their attributes alone (PKCS#11 3.2 section 5.18.3). */
+/** The check, by attributes alone, that one key may wrap another (PKCS#11 3.2 section 5.18.3). */
 final class Wrappable {
     private Wrappable() {}
 

@@ -28,7 +28,7 @@ import org.ferrohsm.core.admin.SignatureFormat;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.Batch;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.approval.FileList;
 import org.ferrohsm.core.governance.policy.SignedFormat;
 import org.ferrohsm.core.openpgp.ClearText;
@@ -190,7 +190,7 @@ public record FileSigner(BatchSigning signing, OpenPgpCertificates certificates,
 
     private static String description(SignFiles order, HsmObject key) {
         List<FileInput> files = order.files();
-        String how = " with " + GovernedAction.version(key)
+        String how = " with " + KeyWording.version(key)
                 + switch (order.format()) {
                     case BARE -> "";
                     case OPENPGP, OPENPGP_BINARY -> " (OpenPGP)";
@@ -211,6 +211,6 @@ public record FileSigner(BatchSigning signing, OpenPgpCertificates certificates,
     }
 
     private static String quoted(FileInput file) {
-        return Printable.line(GovernedAction.quoted(file.name()));
+        return Printable.line(KeyWording.quoted(file.name()));
     }
 }

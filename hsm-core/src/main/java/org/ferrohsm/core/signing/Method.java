@@ -5,6 +5,7 @@ package org.ferrohsm.core.signing;
 import java.nio.ByteBuffer;
 import org.ferrohsm.core.admin.KeyAction.SignFiles;
 import org.ferrohsm.core.admin.KeyType;
+import org.ferrohsm.core.attribute.DerSignature;
 import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.ck.Ckg;
 import org.ferrohsm.core.ck.Ckk;
@@ -13,7 +14,6 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.mechanism.parameter.PssParameters;
 import org.ferrohsm.core.openpgp.OpenPgpKey;
 import org.ferrohsm.core.openpgp.Sha2;
-import org.ferrohsm.crypto.mechanism.family.EcdsaSignature;
 
 /**
  * How a key signs a digest. Ed25519 has no such mechanism, and takes it as its message.
@@ -87,6 +87,6 @@ public record Method(KeyType type, Sha2 hash, boolean pss, boolean byMu) {
     byte[] bare(byte[] signature) {
         return type.ecdsaWidth() == 0
                 ? signature
-                : EcdsaSignature.toDer(type == KeyType.SECP256K1 ? LowS.of(signature) : signature);
+                : DerSignature.toDer(type == KeyType.SECP256K1 ? LowS.of(signature) : signature);
     }
 }

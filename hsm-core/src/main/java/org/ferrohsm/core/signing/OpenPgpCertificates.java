@@ -22,6 +22,7 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.core.openpgp.Amendment;
@@ -94,7 +95,7 @@ public record OpenPgpCertificates(BatchSigning signing, NamedKeys named) {
                 && active.policy()
                         .approvalFor(GovernedOperation.SIGN, GovernedAction.facts(primary))
                         .isEmpty()) {
-            throw Reason.POLICY_DENIED.because("the policy does not allow it: " + GovernedAction.version(primary)
+            throw Reason.POLICY_DENIED.because("the policy does not allow it: " + KeyWording.version(primary)
                     + " is a primary key with subkeys, and no rule asks for approval of its signatures."
                     + " Sign with the subkey");
         }
@@ -112,7 +113,7 @@ public record OpenPgpCertificates(BatchSigning signing, NamedKeys named) {
 
     private static HsmException offline(HsmObject key) {
         return Fault.KEY_FUNCTION_NOT_PERMITTED.because(
-                GovernedAction.version(key) + " is a subkey, and its primary key is not in"
+                KeyWording.version(key) + " is a subkey, and its primary key is not in"
                         + " the token. Change the certificate where that is, and bring it with `ferrohsm cert import`");
     }
 
@@ -138,7 +139,7 @@ public record OpenPgpCertificates(BatchSigning signing, NamedKeys named) {
         }
         if (!certificate.key().is(OpenPgpStore.publicKey(key))) {
             throw Fault.KEY_FUNCTION_NOT_PERMITTED.because(
-                    GovernedAction.version(key)
+                    KeyWording.version(key)
                             + " is a subkey, and only its primary key can change the certificate: see `ferrohsm openpgp --help`");
         }
         return changes(store, key, certificate).replace(userId);
@@ -149,7 +150,7 @@ public record OpenPgpCertificates(BatchSigning signing, NamedKeys named) {
                 .write(
                         new Proposal(
                                 Kind.ARRIVAL,
-                                "certify " + GovernedAction.version(key) + " as " + names(List.of(userId))
+                                "certify " + KeyWording.version(key) + " as " + names(List.of(userId))
                                         + " for OpenPGP, with the fingerprint " + own.fingerprint(),
                                 (own.fingerprint() + " " + userId).getBytes(UTF_8),
                                 tx -> OpenPgpWriter.bytes(store.of(tx, key)),
@@ -171,7 +172,7 @@ public record OpenPgpCertificates(BatchSigning signing, NamedKeys named) {
         OpenPgpKey primary = given.key();
         OpenPgpKey member = given.keyFor(OpenPgpStore.publicKey(key))
                 .filter(each -> each.equals(primary) || given.isForSigning(each))
-                .orElseThrow(() -> Fault.DATA_INVALID.because(GovernedAction.version(key)
+                .orElseThrow(() -> Fault.DATA_INVALID.because(KeyWording.version(key)
                         + " is not the primary key of the OpenPGP certificate, nor a subkey of it for signing"));
         boolean isSubkey = !member.equals(primary);
         Optional<OpenPgpCertificate> own = store.of(key);
@@ -193,7 +194,7 @@ public record OpenPgpCertificates(BatchSigning signing, NamedKeys named) {
                             + " `--export-options no-export-attributes` in gpg");
         }
         own.ifPresent(old -> requireReplaceable(store, key, old, order, displaced.isPresent()));
-        String description = "give " + GovernedAction.version(key)
+        String description = "give " + KeyWording.version(key)
                 + (isSubkey ? ", as the subkey " + member.fingerprint() + "," : "")
                 + (own.isPresent() && displaced.isEmpty() ? " the newer" : " the")
                 + " OpenPGP certificate of " + names(result.userIds()) + ", with the fingerprint "
@@ -244,9 +245,8 @@ public record OpenPgpCertificates(BatchSigning signing, NamedKeys named) {
             throw alreadyHas(key, old);
         }
         if (isDisplaced && (old.isRevoked(old.key()) || store.hasSubkeys(old.key()))) {
-            throw Fault.OPERATION_ACTIVE.because(
-                    GovernedAction.version(key) + " belongs to another OpenPGP certificate, " + thatOf(old)
-                            + ", which has been revoked or has subkeys in the token");
+            throw Fault.OPERATION_ACTIVE.because(KeyWording.version(key) + " belongs to another OpenPGP certificate, "
+                    + thatOf(old) + ", which has been revoked or has subkeys in the token");
         }
         signing.gate()
                 .rights()
@@ -259,7 +259,7 @@ public record OpenPgpCertificates(BatchSigning signing, NamedKeys named) {
     }
 
     private static HsmException alreadyHas(HsmObject key, OpenPgpCertificate old) {
-        return Fault.OPERATION_ACTIVE.because(GovernedAction.version(key) + " already has an OpenPGP certificate, "
+        return Fault.OPERATION_ACTIVE.because(KeyWording.version(key) + " already has an OpenPGP certificate, "
                 + thatOf(old) + ": leave out the user ID, or ask to replace it");
     }
 
@@ -271,7 +271,7 @@ public record OpenPgpCertificates(BatchSigning signing, NamedKeys named) {
         return store.of(key)
                 .orElseThrow(
                         () -> Fault.KEY_FUNCTION_NOT_PERMITTED.because(
-                                GovernedAction.version(key)
+                                KeyWording.version(key)
                                         + " has no OpenPGP certificate: create one with `ferrohsm key export --format openpgp --user-id`,"
                                         + " bring the published one with `ferrohsm cert import`, or make it a subkey with `ferrohsm openpgp add-subkey`"));
     }

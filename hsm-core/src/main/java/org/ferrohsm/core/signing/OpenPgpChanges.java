@@ -34,6 +34,7 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.core.openpgp.Amendment;
@@ -103,7 +104,7 @@ record OpenPgpChanges(OpenPgpWriter writer, HsmObject primary, OpenPgpCertificat
         return write(
                 Kind.REPLACEMENT,
                 amendment,
-                "certify " + GovernedAction.version(primary) + " as " + names(List.of(userId))
+                "certify " + KeyWording.version(primary) + " as " + names(List.of(userId))
                         + " for OpenPGP, with the fingerprint "
                         + certificate.key().fingerprint()
                         + (others.isEmpty() ? "" : ", in place of " + names(others))
@@ -153,7 +154,7 @@ record OpenPgpChanges(OpenPgpWriter writer, HsmObject primary, OpenPgpCertificat
         return (renewed.isEmpty()
                         ? ""
                         : ", and likewise the subkeys "
-                                + GovernedAction.some(
+                                + KeyWording.some(
                                         renewed.stream().map(this::described).toList()))
                 + (outside.isEmpty()
                         ? ""
@@ -163,7 +164,7 @@ record OpenPgpChanges(OpenPgpWriter writer, HsmObject primary, OpenPgpCertificat
     private String described(OpenPgpKey subkey) {
         return subkey.fingerprint()
                 + store().member(certificate, subkey)
-                        .map(key -> " (" + GovernedAction.version(key) + ")")
+                        .map(key -> " (" + KeyWording.version(key) + ")")
                         .orElse("");
     }
 
@@ -217,7 +218,7 @@ record OpenPgpChanges(OpenPgpWriter writer, HsmObject primary, OpenPgpCertificat
                     .isPresent()) {
                 return certificate;
             }
-            throw Fault.OPERATION_ACTIVE.because(GovernedAction.version(key) + " already belongs to the OpenPGP key "
+            throw Fault.OPERATION_ACTIVE.because(KeyWording.version(key) + " already belongs to the OpenPGP key "
                     + own.orElse(certificate).key().fingerprint() + ": generate a new key for the subkey");
         }
         OpenPgpKey subkey = OpenPgpKey.of(type, OpenPgpStore.publicKey(key), OpenPgpCertificates.created(key));
@@ -229,7 +230,7 @@ record OpenPgpChanges(OpenPgpWriter writer, HsmObject primary, OpenPgpCertificat
         return write(
                 Kind.AMENDMENT,
                 amendment().addSubkey(subkey, expires),
-                "add " + GovernedAction.version(key) + " to the OpenPGP key " + name() + " as the signing subkey "
+                "add " + KeyWording.version(key) + " to the OpenPGP key " + name() + " as the signing subkey "
                         + subkey.fingerprint() + ", " + until(expires)
                         + (isFree.test(key) ? "; it signs WITHOUT VOTES" : "")
                         + (mayBeOutside(key) ? "; a copy of it may be OUTSIDE the token" : "")

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.approval.ShownText;
 import org.ferrohsm.core.openpgp.OpenPgpCertificate;
 import org.ferrohsm.core.openpgp.OpenPgpKey;
@@ -18,13 +18,13 @@ final class OpenPgpWording {
     private OpenPgpWording() {}
 
     static String names(List<String> userIds) {
-        return GovernedAction.some(userIds.stream()
+        return KeyWording.some(userIds.stream()
                 .map(each -> ShownText.quoted(Printable.line(each)))
                 .toList());
     }
 
     static String fingerprints(List<OpenPgpKey> keys) {
-        return GovernedAction.some(keys.stream().map(OpenPgpKey::fingerprint).toList());
+        return KeyWording.some(keys.stream().map(OpenPgpKey::fingerprint).toList());
     }
 
     static String until(Optional<Instant> expires) {

@@ -4,7 +4,7 @@ package org.ferrohsm.core.token;
 
 import java.util.Arrays;
 
-/** Collects bytes that may be secret: what it outgrows it wipes. */
+/** A growing buffer for bytes that may be secret. It wipes each array that it outgrows. */
 final class CodecSink implements AutoCloseable {
     private byte[] buffer = new byte[512];
     private int length;

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 
-/** Reads what {@link CodecSink} wrote, and nothing else: a number has one way to be written. */
+/** The reader for {@link CodecSink}'s output. It accepts only one encoding of each number. */
 final class CodecSource {
     private final byte[] bytes;
     private int position;

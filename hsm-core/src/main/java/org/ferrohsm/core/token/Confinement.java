@@ -9,7 +9,7 @@ import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.VersionId;
 import org.jspecify.annotations.Nullable;
 
-/** What limits an application that acts for a remote client. */
+/** The limits on an application that acts for a remote client. */
 public interface Confinement {
     /** For a process on this machine. */
     Confinement NONE = new Confinement() {

@@ -25,7 +25,7 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
 /**
- * What a token remembers of each destroyed private or secret key, so that no source decides how it comes back
+ * The token's record of each destroyed private or secret key, so that a backup does not decide how it comes back
  * (docs/spec/recovery.md). An entry has no secret, and is as private as its key was.
  */
 public final class DestroyedKeys {

@@ -8,8 +8,8 @@ import java.util.stream.LongStream;
 import org.ferrohsm.core.fault.Fault;
 
 /**
- * Handles that never repeat and tell nothing of their order or number: a counter under a bijection that is another one
- * in each application. Positive and below 2^47, so that no caller's integer type is too narrow.
+ * A source of handles that never repeat, and reveal neither their order nor their number: a counter under a bijection that differs
+ * for each application. Handles are positive and below 2^47, so that they fit every caller's integer type.
  */
 public final class HandleSource {
     private static final int HALF_BITS = 23;

@@ -19,8 +19,8 @@ import org.ferrohsm.store.api.StoreWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Small values by name among a token's entries, which all hang on one digest: whoever keeps that notices each value that is
- * changed, taken away or put back. At most five pages are read or written for one value, however many there are.
+ * A hash tree of small named values, stored among a token's entries. Whoever keeps its digest notices any value that is changed,
+ * removed or put back. One value costs at most five pages, however many there are.
  *
  * <p>Nothing in a page is secret. Names are to be digests, so that pages fill evenly (docs/spec/seal.md).
  */

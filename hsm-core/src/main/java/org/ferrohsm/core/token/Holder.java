@@ -7,7 +7,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.crypto.object.PolicyTags;
 
 /**
- * Who has a PIN of a token: a role as such, or somebody by name in that role (PKCS#11 3.2 section 5.6.9, C_LoginUser).
+ * The owner of a PIN: a role, or a named person in that role (PKCS#11 3.2 section 5.6.9, C_LoginUser).
  *
  * @param role what the PIN lets its holder do
  * @param name empty for the role's own PIN, which all share who know it

@@ -8,7 +8,7 @@ import java.time.Clock;
 import java.util.Optional;
 import java.util.UUID;
 
-/** New identities of tokens and objects. */
+/** Makes the ids of new tokens and objects. */
 public final class Identities {
     private static final int WITH_TIME = 8;
     private static final long TIME_BITS = (1L << 48) - 1;

@@ -7,7 +7,7 @@ import org.ferrohsm.core.profile.Profile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What C_InitToken settles for all objects that a token holds until the next.
+ * The settings that C_InitToken fixes for all of a token's objects, until it is called again.
  *
  * @param profile the security profile
  * @param number how often the token was initialised before

@@ -26,8 +26,8 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
 /**
- * What binds a key's value, whichever object has it: attributes in one sealed entry of the token, which is found by a keyed
- * digest of the value (docs/spec/seal.md). So it holds for all copies, those in the memory of other programs among them.
+ * The attributes that apply to a key's value, whichever object has it. They are in one sealed entry, found by a keyed digest of the
+ * value (docs/spec/seal.md), so they also apply to copies in other programs' memory.
  */
 public final class KeyBindings {
     private static final String PREFIX = "key/";

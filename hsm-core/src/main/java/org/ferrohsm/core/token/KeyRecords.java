@@ -21,8 +21,8 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
 /**
- * What a token remembers of keys that a policy governs, so that their protection outlasts them (docs/spec/seal.md). Like the policy,
- * these entries stay when the token is initialised again.
+ * The token's records of governed keys, by which their protection outlasts them (docs/spec/seal.md). Like the policy, these entries
+ * stay when the token is initialised again.
  */
 public final class KeyRecords {
     private static final String PREFIX = "kept/";

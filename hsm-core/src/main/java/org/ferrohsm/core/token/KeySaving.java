@@ -79,7 +79,7 @@ public final class KeySaving {
         }
     }
 
-    /** The same for a private or secret key that is no object. */
+    /** Like {@link #note(StoreWriter, UUID, HsmObject)}, for a private or secret key that is no object. */
     public void note(StoreWriter tx, UUID token, UUID key) {
         note(tx, token, key, true, "", "");
     }
@@ -156,7 +156,7 @@ public final class KeySaving {
         }
     }
 
-    /** The same for all held keys of a token, which stay if it fails. */
+    /** Waits until a place has all held keys of a token. They stay if that fails. */
     public void requireAllSaved(UUID token) {
         if (waits()) {
             requireSaved(store.read(tx -> newestHeld(tx, token)), () -> false);
@@ -198,7 +198,7 @@ public final class KeySaving {
         }
     }
 
-    /** The same for a key that is no object. */
+    /** Like {@link #requireUsable(UUID, HsmObject)}, for a key that is no object. */
     public void requireUsable(UUID key) {
         if (!store.read(tx -> isHeld(tx, key))) {
             return;

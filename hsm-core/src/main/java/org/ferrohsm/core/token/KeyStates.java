@@ -70,7 +70,7 @@ public final class KeyStates {
         return of(token, key, stamp(token));
     }
 
-    /** The same, for a caller who has just asked for the {@link #stamp}. */
+    /** Like {@link #of(UUID, HsmObject)}, for a caller who has just asked for the {@link #stamp}. */
     public KeyStatus of(UUID token, HsmObject key, long stamp) {
         KeyStatus own = key.ownStatus();
         if (stamp == NEVER_CHANGED || own.state().isHidden() || !mayHaveStoredCopy(key)) {

@@ -10,7 +10,7 @@ import java.util.UUID;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
-/** When a held key was last fetched, and with which credential. The audit log has every fetch; this is for listings. */
+/** The time and the credential of a held key's last fetch. The audit log has every fetch; this is for listings. */
 public final class LastFetch {
     private LastFetch() {}
 

@@ -12,8 +12,8 @@ import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.StoreReader;
 
 /**
- * Reads objects to be used. Of a governed token none is given that has been put back: an older row may lack the tags that bind the
- * key. That the state of the store is not an older one as a whole is what the audit log tells.
+ * Reads the rows of objects that are to be used. In a governed token it refuses a row that was put back, because an older row may
+ * lack the key's tags. The audit log shows whether the store as a whole is an older one.
  */
 public final class LastRows {
     private final Transactions store;

@@ -13,7 +13,7 @@ import org.ferrohsm.store.api.ObjectPosition;
 import org.ferrohsm.store.api.ObjectRow;
 
 /**
- * What an {@link ObjectListing} knows of an object's row.
+ * The entry of one object in an {@link ObjectListing}.
  *
  * @param digest of the row's sealed bytes
  */

@@ -9,8 +9,8 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
 /**
- * By what all processes know that logins have been taken away: an entry for each holder, which the SO changes with the PIN. A login
- * stands as long as the mark is the one of before it. Whoever else changes a mark ends logins and gains nothing.
+ * An entry for each holder of a PIN, which tells all processes that their logins have ended. The SO changes it with the PIN, and a
+ * login lasts while it is unchanged. Anybody else who changes it only ends logins.
  */
 public final class LoginMark {
     private static final int LENGTH = 16;

@@ -17,7 +17,7 @@ import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.engine.ErrorState;
 import org.jspecify.annotations.Nullable;
 
-/** Who is logged in to a token in one application, and the keys and rules that apply. Other processes can end a login. */
+/** The login of one application to a token, with the keys and rules that apply. Other processes can end a login. */
 final class LoginState {
     /** Drops what depended on a login, or on the token's earlier initialisation. */
     interface Listener {

@@ -8,7 +8,7 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.object.HsmObject;
 
-/** Whether an object is what a search asks for (PKCS#11 3.2 section 5.7.8: every attribute given is equal). */
+/** The test of an object against a search's template (PKCS#11 3.2 section 5.7.8: every attribute given is equal). */
 public final class Matching {
     private Matching() {}
 

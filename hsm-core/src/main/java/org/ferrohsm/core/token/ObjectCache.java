@@ -16,8 +16,8 @@ import org.ferrohsm.store.api.TokenStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opened objects of one token, each good as long as the store says that its version is the newest. While the store's
- * revision has not moved, nothing is asked.
+ * A cache of one token's opened objects, each valid while the store says that its version is the newest. While the store's revision
+ * has not moved, nothing is asked.
  */
 final class ObjectCache {
     private static final class Opened {

@@ -23,8 +23,8 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
 /**
- * Which objects a token has, in which order and with which index columns, so that the store cannot leave one out of an answer
- * (docs/spec/seal.md). It is good for one state root, and is built from the verified rows where there is none for the present one.
+ * An authenticated list of a token's objects, with their order and index columns, so that the store cannot leave one out of an
+ * answer (docs/spec/seal.md). It is valid for one state root, and is rebuilt from the verified rows for any other.
  *
  * <p>Every method throws {@link HashTree.Broken} if the listing has to be built.
  */

@@ -5,7 +5,7 @@ package org.ferrohsm.core.token;
 import java.util.UUID;
 
 /**
- * What a handle stands for.
+ * The object that a handle refers to.
  *
  * @param id the object
  * @param onToken whether it is in the store, else in memory

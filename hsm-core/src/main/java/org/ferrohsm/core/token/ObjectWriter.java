@@ -69,12 +69,12 @@ public final class ObjectWriter {
         this.quota = quota;
     }
 
-    /** The same writer for a user with another quota. */
+    /** A copy of this writer for a user with another quota. */
     public ObjectWriter within(Quota other) {
         return new ObjectWriter(store, slots, sealer, stateRoot, bindings, audit, saving, other);
     }
 
-    /** The same writer, which does {@code step} in the transaction of a change, just before it. */
+    /** A copy of this writer, which does {@code step} in the transaction of a change, just before it. */
     public ObjectWriter after(Consumer<StoreWriter> step) {
         return new ObjectWriter(store, slots, sealer, stateRoot, bindings, audit, saving, quota, step);
     }
@@ -92,7 +92,7 @@ public final class ObjectWriter {
         });
     }
 
-    /** The same in the caller's transaction, which gets the record to append. */
+    /** Like {@link #insert(TokenKeys, AuditEvent.Builder, HsmObject...)}, in the caller's transaction, which gets the record to append. */
     public AuditEvent.Builder insert(StoreWriter tx, TokenKeys keys, AuditEvent.Builder event, HsmObject... objects) {
         first.accept(tx);
         return insert(tx, keys, event, objects, sealed(keys, objects));
@@ -144,7 +144,7 @@ public final class ObjectWriter {
         store.write(tx -> audit.append(tx, update(tx, keys, event, next).build()));
     }
 
-    /** The same for a version with other secrets, so that the store discards the old ones. */
+    /** Like {@link #update}, for a version with other secrets, so that the store discards the old ones. */
     public void replaceSecrets(TokenKeys keys, AuditEvent.Builder event, HsmObject next) {
         store.write(tx -> {
             tx.erasesSecret();
@@ -155,7 +155,7 @@ public final class ObjectWriter {
         });
     }
 
-    /** The same as {@link #update(TokenKeys, AuditEvent.Builder, HsmObject)} in the caller's transaction, which gets the record to append. */
+    /** Like {@link #update(TokenKeys, AuditEvent.Builder, HsmObject)} in the caller's transaction, which gets the record to append. */
     public AuditEvent.Builder update(StoreWriter tx, TokenKeys keys, AuditEvent.Builder event, HsmObject next) {
         slots.requireSame(tx, keys.token(), keys.initialisation());
         first.accept(tx);
@@ -195,7 +195,7 @@ public final class ObjectWriter {
         store.write(tx -> audit.append(tx, delete(tx, keys, event, object).build()));
     }
 
-    /** The same in the caller's transaction, which gets the record to append. */
+    /** Like {@link #delete(TokenKeys, AuditEvent.Builder, ObjectRef)}, in the caller's transaction, which gets the record to append. */
     public AuditEvent.Builder delete(StoreWriter tx, TokenKeys keys, AuditEvent.Builder event, ObjectRef object) {
         ObjectRow before = row(tx, keys, object.id());
         first.accept(tx);

@@ -17,8 +17,8 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
 /**
- * When a token's OpenPGP keys expire (docs/spec/signed-files.md). The certificates need a login, and monitoring has none, so their
- * dates are repeated in an entry that anybody can read. Nothing is decided by it.
+ * The dates on which a token's OpenPGP keys expire (docs/spec/signed-files.md). The certificates need a login, and monitoring has
+ * none, so their dates are repeated in an entry that anybody can read. Nothing is decided by it.
  */
 public final class OpenPgpExpiries {
     private static final String ENTRY = "openpgp/expiries";

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /**
- * What somebody gives as a PIN: whose it is said to be, and the PIN itself.
+ * A PIN as a caller gives it, with the holder that it is claimed for.
  *
  * @param holder whose
  * @param pin to be closed with the claim

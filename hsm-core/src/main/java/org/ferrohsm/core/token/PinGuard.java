@@ -28,9 +28,9 @@ import org.ferrohsm.store.api.TokenStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives a token's key for a PIN, and no more than {@code limit} wrong answers in a row, whatever else runs or dies
- * meanwhile: a try is counted durably before the PIN is looked at, and taken back only when it was right. The store's owner uses the
- * PIN's own counter. Every other user of a daemon has a separate one ({@link AccountTries}).
+ * The check of PINs, which gives the token key for a right one and allows at most {@code limit} wrong ones in a row. A try is
+ * counted durably before the PIN is checked, and taken back only if it was right, so concurrency and crashes gain nothing. The
+ * store's owner uses the PIN's own counter. Every other user of a daemon has a separate one ({@link AccountTries}).
  */
 public final class PinGuard {
     /** Wrong tries in a row that lock a PIN where nothing else is configured. */
@@ -82,7 +82,7 @@ public final class PinGuard {
         return unlock(token, holder, pin, Quota.NONE);
     }
 
-    /** The same for the user with this quota; PIN_LOCKED also while that user has to pause. */
+    /** Like {@link #unlock(UUID, Holder, SecretBytes)}, for the user with this quota; PIN_LOCKED also while that user has to pause. */
     public SecretBytes unlock(UUID token, Holder holder, SecretBytes pin, Quota user) {
         return unlock(new Try(token, holder, user, false, tx -> {}), pin);
     }
@@ -209,7 +209,7 @@ public final class PinGuard {
         return new NewPin(token, holder, kdf.wrap(pin, tokenKey, associated(token, holder)));
     }
 
-    /** The same for the first PIN of a request. */
+    /** Like {@link #prepare(UUID, Holder, SecretBytes, SecretBytes)}, for the first PIN of a request. */
     NewPin prepare(UUID token, PinRequest request, SecretBytes tokenKey) {
         Holder holder = request.holder();
         byte[] hash = HexFormat.of().parseHex(request.hash());

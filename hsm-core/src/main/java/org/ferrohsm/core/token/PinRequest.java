@@ -13,7 +13,7 @@ import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.primitive.HostJce;
 
 /**
- * What a person hands to the SO to get a PIN that the SO never learns: the hash of a random first PIN (docs/spec/people.md).
+ * A person's request for a PIN that the SO never learns: the hash of a random first PIN (docs/spec/people.md).
  *
  * @param hash in hexadecimal
  */

@@ -21,8 +21,7 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
 /**
- * A token's PINs as they rest, all in one entry under one code, so that neither a counter nor a PIN can be changed or taken
- * away alone.
+ * A token's PINs as they are stored: in one entry under one MAC, so that no counter or PIN can be changed or removed alone.
  *
  * <p>Bytes: format (1); for SO, then USER: tries (4), length of the wrapped token key (4; 0 where there is no PIN), the
  * wrapped token key. Where somebody has a PIN by name the format is 2, and for each in the order of {@link Holder} there

@@ -3,7 +3,7 @@
 package org.ferrohsm.core.token;
 
 /**
- * Where a role's PIN stands (PKCS#11 3.2 section 3.1, the flags of CK_TOKEN_INFO).
+ * The state of a role's PIN (PKCS#11 3.2 section 3.1, the flags of CK_TOKEN_INFO).
  *
  * @param initialized whether there is a PIN
  * @param tries wrong or unfinished tries since the last right one

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The places of {@code backup.to}, as those see them who wait for one. */
+/** The places of {@code backup.to}, as a caller that waits for one sees them. */
 public interface Places {
     /** A place. {@code problem} says why the last attempt to write to it failed, and {@code since} when such failures began. */
     record State(

@@ -17,7 +17,7 @@ import org.ferrohsm.crypto.object.BuiltIns;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.jspecify.annotations.Nullable;
 
-/** Objects that each token has without storing them: what it is, and one for each mechanism that it serves. */
+/** The objects that each token has without storing them: its description, and one for each mechanism. */
 final class ProvidedObjects {
     private final BuiltIns builtIns = new BuiltIns();
     private final MechanismTable table;

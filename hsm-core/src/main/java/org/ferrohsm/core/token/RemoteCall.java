@@ -4,7 +4,10 @@ package org.ferrohsm.core.token;
 
 import org.ferrohsm.core.fault.Fault;
 
-/** What a move asks of the call that this thread runs for a network client (docs/spec/remote.md). Elsewhere it does nothing. */
+/**
+ * The requirements that failover puts on the call which this thread runs for a network client (docs/spec/remote.md). Elsewhere it
+ * does nothing.
+ */
 public final class RemoteCall {
     /** One connection's side of it. */
     public interface Observer {

@@ -18,8 +18,8 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
 /**
- * Tells of one row whether it is the last one of its object, at a cost that does not grow with their number. It adds nothing to
- * the state root: it is good for one number of changes alone, and is made anew from all rows where there is none for the present.
+ * An index that tells whether a row is the newest of its object, at a cost that does not grow with the token. It is not part of the
+ * state root: it is valid for one number of changes, and is rebuilt from all rows for any other.
  */
 final class RowIndex {
     private static final HashTree TREE = new HashTree("rows/");
@@ -68,7 +68,7 @@ final class RowIndex {
         rows.put(name(row.id()), value(row));
     }
 
-    /** The same of an object that is gone. */
+    /** Like {@link #enter}, for an object that is gone. */
     static void leave(SortedMap<byte[], byte[]> rows, UUID object) {
         rows.put(name(object), new byte[0]);
     }

@@ -113,7 +113,7 @@ final class Search {
         bytes.set(0);
     }
 
-    /** The same without the latest answers. */
+    /** Like {@link #find}, without the latest answers. */
     List<ObjectRef> look(Template template, TokenKeys keys, boolean privatesToo) {
         Map<IndexColumn, byte[]> columns = BlindIndex.columns(keys, template::get);
         Template.Builder rest = Template.builder();

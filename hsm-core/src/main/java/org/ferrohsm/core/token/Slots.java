@@ -231,7 +231,7 @@ public final class Slots {
                 .orElseThrow(() -> Fault.TOKEN_NOT_PRESENT.because("token " + token + " is gone"));
     }
 
-    /** The same, as the newest revision of the store has it. */
+    /** Like {@link #initialisation(StoreReader, UUID)}, as the newest revision of the store has it. */
     public Initialisation initialisation(UUID token) {
         Seen found = look(token);
         return found == null

@@ -20,8 +20,8 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
 /**
- * What a token's objects are as a whole, in one entry that every change of an object updates in its own transaction at a
- * cost that does not grow with their number: a keyed hash of the set of rows, their count, and how often it changed.
+ * The entry that authenticates a token's objects as a whole: a keyed hash of the set of rows, their count, and the number of
+ * changes. Each change of an object updates it in the same transaction, at a constant cost.
  *
  * <p>Each row has a code under the root's state key; the codes are added modulo 2^256. Their sum is sealed, because who
  * saw sums could look for another set of old rows with the same one (docs/adr/0004-state-root.md).
@@ -113,7 +113,7 @@ public final class StateRoot implements TokenStates {
         return verify(reader, token, row -> {});
     }
 
-    /** The same, and shows each row to {@code visitor} before it is known to be right. */
+    /** Like {@link #verify(StoreReader, UUID)}, and shows each row to {@code visitor} before it is known to be right. */
     public long verify(StoreReader reader, UUID token, Consumer<ObjectRow> visitor) {
         StateRow found = sum(reader, token, visitor);
         if (!found.sameObjects(read(reader, token))) {

@@ -17,8 +17,8 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
 /**
- * A token's state root as it rests: number of changes (8), then an envelope of number of objects (8) and sum (32), under
- * a key for this token and this number of changes.
+ * A token's state root as it is stored: number of changes (8), then an envelope of number of objects (8) and sum (32), under a key
+ * for this token and this number of changes.
  *
  * @param changes how often the objects changed, since the token began
  * @param objects how many there are

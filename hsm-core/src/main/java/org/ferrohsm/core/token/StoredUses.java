@@ -11,7 +11,7 @@ import org.ferrohsm.core.profile.FirstUses;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyPurpose;
 
-/** First uses as all processes know them: in the store, before anything is done with the key. */
+/** The first uses of keys, stored before the key is used, so that all processes agree on them. */
 final class StoredUses implements FirstUses {
     private final TokenAccess access;
 

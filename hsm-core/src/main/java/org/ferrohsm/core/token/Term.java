@@ -8,7 +8,7 @@ import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.HmacSha256;
 
-/** Something by which a {@link TermIndex} finds an object. */
+/** A value by which a {@link TermIndex} finds an object. */
 public final class Term {
     private final String purpose;
     private final long objectClass;

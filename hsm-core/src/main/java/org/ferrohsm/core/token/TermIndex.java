@@ -71,7 +71,7 @@ public final class TermIndex {
                 .toList();
     }
 
-    /** The same as {@link #find}, among the private objects alone. The terms can include {@link #DAMAGED}. */
+    /** Like {@link #find}, among the private objects alone. The terms can include {@link #DAMAGED}. */
     public List<List<UUID>> findPrivate(TokenAccess access, List<Term> terms, int most) {
         return find(access, terms, most, List.of(true));
     }

@@ -24,7 +24,7 @@ import org.ferrohsm.core.text.Spelling;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreWriter;
 
-/** Initialises tokens and looks after their PINs; each thing done or refused is on record. */
+/** Initialises tokens and manages their PINs. It records each change and each refusal. */
 public final class TokenAdmin {
     /** Shortest PIN in bytes. */
     public static final int MIN_PIN = 4;
@@ -258,7 +258,7 @@ public final class TokenAdmin {
         return unlock(actor, token, new PinGuard.Try(token.id(), holder, user, false, tx -> {}), pin, action);
     }
 
-    /** The same for a login, whose success is recorded too. It may use a remembered PIN, and costs two commits. */
+    /** Like {@link #unlock}, for a login, whose success is recorded too. It may use a remembered PIN, and costs two commits. */
     public SecretBytes login(Actor actor, Quota user, TokenDescription token, Holder holder, SecretBytes pin) {
         boolean mayRemember =
                 holder.role() == Role.USER && token.initialisation().profile() != Profile.STRICT;

@@ -15,7 +15,7 @@ import org.ferrohsm.crypto.primitive.Envelope;
 import org.ferrohsm.store.api.TokenRow;
 
 /**
- * What a token is called, where it sits and what guards it.
+ * A token's label, slot and profile.
  *
  * @param id its identity
  * @param slot its slot, kept for life
@@ -47,7 +47,7 @@ public record TokenDescription(UUID id, int slot, String label, Initialisation i
         return seal(root, 0, random);
     }
 
-    /** The same token in a row that says that its policy has version 2. */
+    /** A copy of this token in a row that says that its policy has version 2. */
     public static TokenRow markCovered(TokenRow row, RootKey root, SecureRandom random) {
         return open(row, root).seal(root, COVERED, random);
     }

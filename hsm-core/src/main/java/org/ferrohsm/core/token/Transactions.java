@@ -13,7 +13,7 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenStore;
 
-/** The store's transactions with the core's faults. */
+/** The store's transactions, with its exceptions turned into the core's faults. */
 public final class Transactions {
     private final TokenStore store;
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.governance.approval;
 
-/** What makes a quorum worth something; each rule can be left out in a test that shows what it is good for. */
+/** The rules by which votes are counted. A test can leave one out, to show which attack it prevents. */
 public enum ApprovalRule {
     /** Whoever asks does not count. */
     REQUESTER_APART,

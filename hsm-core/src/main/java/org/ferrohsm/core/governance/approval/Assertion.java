@@ -19,7 +19,7 @@ import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.engine.WebSignature;
 import org.ferrohsm.crypto.primitive.HostJce;
 
-/** What a passkey signs when it votes or signs in, and the checks of WebAuthn level 3, section 7.2. */
+/** A passkey's signed assertion for a vote or a sign-in, with the checks of WebAuthn level 3, section 7.2. */
 public record Assertion(byte[] authenticatorData, byte[] clientData) {
     private static final JsonFactory JSON = JsonFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)

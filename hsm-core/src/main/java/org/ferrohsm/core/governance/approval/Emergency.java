@@ -6,7 +6,7 @@ import org.ferrohsm.core.governance.ledger.GovernanceTime;
 import org.ferrohsm.core.governance.policy.Quorum;
 
 /**
- * The way in an emergency, as a request has it.
+ * The break-glass terms of a request.
  *
  * @param quorum who may agree in place of the request's own quorum
  * @param after milliseconds for which the request must have waited before

@@ -40,7 +40,7 @@ public final class FileList {
         return Arrays.equals(request.subject().parameters(), parameters());
     }
 
-    /** The same for any order of the files. */
+    /** The encoding, which is equal for any order of the files. */
     public static byte[] encode(RequestedFiles list) {
         String header = ("ferrohsm-files " + (list.byMu() ? 2 : 1) + " " + list.format() + " " + list.hash() + " "
                         + list.fingerprint())

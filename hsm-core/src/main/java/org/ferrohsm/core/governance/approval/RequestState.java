@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Where a request stands. The table below is all that can happen to it. */
+/** The state of a request. Its table has all possible transitions. */
 public enum RequestState {
     PENDING,
     APPROVED,

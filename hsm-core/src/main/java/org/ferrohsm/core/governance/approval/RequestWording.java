@@ -65,7 +65,7 @@ public final class RequestWording {
         return askedBy(request.subject().requester());
     }
 
-    /** The same for a requester as {@link Subject} has it. */
+    /** Like {@link #askedBy(Request)}, for a requester as {@link Subject} has it. */
     public static String askedBy(String requester) {
         // Who has started a run is a part of its origin.
         String[] words =

@@ -25,7 +25,7 @@ public final class ShownText {
         return quoted(name, LONGEST_NAME);
     }
 
-    /** The same with another limit, in bytes of UTF-8. */
+    /** Like {@link #quoted(String)}, with another limit, in bytes of UTF-8. */
     public static String quoted(String name, int longest) {
         String shown = head(name, longest).replace('"', '\'');
         return '"' + shown + '"' + note(shown, name);

@@ -12,7 +12,7 @@ import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What exactly is asked for. Two calls ask for the same if and only if their subjects are equal.
+ * The exact operation that a request asks for. Two calls ask for the same if and only if their subjects are equal.
  *
  * @param token the token
  * @param operation what is to happen
@@ -37,7 +37,7 @@ public record Subject(
 
     private static final String PURPOSE = "ferrohsm-approval-subject-v1";
 
-    /** The same with more accounts in the requester, whose people then cannot approve it. */
+    /** A copy with more accounts in the requester, whose people then cannot approve it. */
     public Subject alsoAskedBy(List<String> accounts) {
         String all = requester + accounts.stream().map(" "::concat).collect(Collectors.joining());
         return new Subject(token, operation, object, objectVersion, mechanism, parameters, data, all);

@@ -5,7 +5,7 @@ package org.ferrohsm.core.governance.approval;
 import java.util.Arrays;
 import org.ferrohsm.audit.cbor.CborException;
 
-/** What an approver says of a request. */
+/** An approver's decision on a request. */
 public enum Verdict {
     APPROVE(1),
     DENY(2),

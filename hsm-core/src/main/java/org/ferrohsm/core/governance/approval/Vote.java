@@ -46,7 +46,7 @@ public record Vote(
         this(request, verdict, key, time, signature, assertion, "");
     }
 
-    /** The same with a key file. */
+    /** A vote by a key file. */
     public Vote(byte[] request, Verdict verdict, byte[] key, long time, byte[] signature) {
         this(request, verdict, key, time, signature, null);
     }

@@ -17,7 +17,7 @@ import org.ferrohsm.core.governance.people.People;
 import org.ferrohsm.core.governance.policy.Quorum;
 import org.ferrohsm.crypto.engine.Engines;
 
-/** Whose votes count, and whether they are enough. */
+/** Decides which votes on a request count, and whether they reach the quorum. */
 public final class VoteCounter {
     private final Engines engines;
     private final Set<ApprovalRule> rules;
@@ -31,7 +31,7 @@ public final class VoteCounter {
         this.rules = rules;
     }
 
-    /** The same but for one rule. */
+    /** A copy that leaves one rule out. */
     VoteCounter without(ApprovalRule rule) {
         Set<ApprovalRule> fewer = EnumSet.copyOf(rules);
         fewer.remove(rule);

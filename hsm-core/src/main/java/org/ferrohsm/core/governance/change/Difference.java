@@ -26,7 +26,7 @@ import org.ferrohsm.core.governance.policy.PolicyReader;
 import org.ferrohsm.core.text.Printable;
 import org.ferrohsm.crypto.primitive.HostJce;
 
-/** What approvers read of a change. It is computed from the text that the request's digest covers, and from nothing else. */
+/** The description of a change for approvers. It is computed from the text that the request's digest covers, and from nothing else. */
 public final class Difference {
     private static final Pattern PLAIN = Pattern.compile("[!-~&&[^,;\"]]+");
     private static final int DIGITS_SHOWN = 32;

@@ -5,7 +5,10 @@ package org.ferrohsm.core.governance.change;
 import java.util.List;
 import java.util.Locale;
 
-/** What a change can be about, in the order in which approvers read it. Signed texts contain these names, so they never change. */
+/**
+ * The kinds of item that a change can concern, in the order in which approvers read them. Signed texts contain these names, so they
+ * never change.
+ */
 public enum Kind {
     /** {@code base64} replaces {@code text} for a document that is not UTF-8. */
     POLICY("text", "base64"),

@@ -55,7 +55,7 @@ public final class FileEnds extends OutputStream {
         return passesForOpenPgp(mechanism);
     }
 
-    /** The same for a file of a set. */
+    /** Like {@link #objection}, for a file of a set. */
     public Optional<String> objectionInSet(SignatureFormat format, long mechanism) {
         if (isX509()) {
             return Optional.of(

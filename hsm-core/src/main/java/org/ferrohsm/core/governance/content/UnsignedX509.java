@@ -21,7 +21,7 @@ import org.ferrohsm.core.text.DistinguishedName;
 import org.ferrohsm.core.text.Printable;
 
 /**
- * What an issuer signs of a certificate or a revocation list (RFC 5280), or a key of its own request for a certificate (RFC 2986).
+ * The signed part of a certificate, a revocation list (RFC 5280) or a certificate request (RFC 2986).
  *
  * @param effect what its signature does, in words
  * @param isOwn whether it only speaks of the key that signs it

@@ -5,7 +5,7 @@ package org.ferrohsm.core.governance.ledger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the log vouches for about a token, in one snapshot of the store.
+ * The state of a token that the log confirms, in one snapshot of the store.
  *
  * @param book its sealed book; no bytes if it has none
  * @param entries the digest of its {@link EntryTree}; null unless its policy has version 2

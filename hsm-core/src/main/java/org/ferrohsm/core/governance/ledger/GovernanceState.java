@@ -121,7 +121,7 @@ public final class GovernanceState {
         return new GovernanceState(token, sealer, new TreeMap<>(rows), changes + 1, recordedAt, time, counts);
     }
 
-    /** The same rows as the beginning of another log's history. */
+    /** A copy of these rows as the beginning of another log's history. */
     GovernanceState renumbered() {
         return new GovernanceState(token, sealer, rows, 0, 0, time, counts);
     }

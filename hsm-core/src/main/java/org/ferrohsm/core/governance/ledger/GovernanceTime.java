@@ -6,8 +6,8 @@ import java.time.Clock;
 import java.util.function.LongSupplier;
 
 /**
- * Time that no step of the clock holds up or turns back: not before the latest time on record, and since that as far on as
- * the machine's own uninterrupted count of nanoseconds.
+ * The time by which governance decides, which a step of the clock neither stops nor turns back. It is at least the latest recorded
+ * time, plus what the machine's monotonic clock has counted since.
  *
  * @param clock wall time
  * @param nanos monotonic time in nanoseconds, one count for all processes of a boot
@@ -33,7 +33,7 @@ public record GovernanceTime(Clock clock, LongSupplier nanos, String boot) {
                     : millis - earlier.millis;
         }
 
-        /** The same moment of its boot, at a time of day that is {@code latest} at most. */
+        /** Like {@link #since}, moment of its boot, at a time of day that is {@code latest} at most. */
         public Mark notAfter(long latest) {
             return new Mark(Math.min(millis, latest), nanos, boot);
         }

@@ -23,8 +23,8 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
 /**
- * Where the governance of tokens rests. Each change counts, and its number goes into the audit record of the same
- * transaction: an earlier state that is put back is noticed because the log tells of a later one.
+ * The storage of tokens' governance. Each change is numbered, and its number goes into the audit record of the same transaction. An
+ * earlier state that is put back is noticed, because the log has a later number.
  */
 public final class Ledger {
     /** The row, and among a token's entries the place, of the book itself. */

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a module is told about a call, beside its data.
+ * The facts about a call that a policy module gets, apart from the data.
  *
  * @param mechanism the name of a CKM_*, empty if the operation has none
  */

@@ -12,7 +12,7 @@ import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.sandbox.Limits;
 
 /**
- * What a key signs, encrypts or decrypts, as far as modules can know it.
+ * The data that a key signs, encrypts or decrypts, as far as policy modules can know it.
  *
  * @param start its first 64 KiB
  */

@@ -8,7 +8,7 @@ import java.util.HexFormat;
 import org.ferrohsm.core.governance.approval.Digests;
 
 /**
- * All that a module gets for one decision.
+ * The whole input of a policy module for one decision.
  *
  * @param facts canonical JSON
  * @param data empty unless the rule has {@code sees-data}

@@ -66,7 +66,7 @@ public record Passkey(byte[] publicKey, String origin, byte[] id, boolean synced
                 .orElseGet(() -> HexFormat.of().formatHex(key));
     }
 
-    /** The same with the fingerprint of a key file too, which is what its owner can compare. */
+    /** Like {@link #describe}, with the fingerprint of a key file too, which is what its owner can compare. */
     public static String inWords(byte[] key) {
         return decode(key).isPresent() ? describe(key) : "key file " + fingerprint(key);
     }

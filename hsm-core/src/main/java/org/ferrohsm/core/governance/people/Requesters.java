@@ -6,7 +6,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** How requests and policies name a client of the HTTP service. No user's name can contain a colon, so nobody can pose as one. */
+/**
+ * The names by which requests and policies refer to clients of the HTTP service. No user's name can contain a colon, so nobody can
+ * pose as one.
+ */
 public final class Requesters {
     private Requesters() {}
 

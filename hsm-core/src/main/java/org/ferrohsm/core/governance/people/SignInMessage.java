@@ -9,7 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ferrohsm.core.fault.Fault;
 
-/** What an approver's key signs to sign in. Its prefix keeps it apart from votes, and its origin keeps other servers from relaying it. */
+/**
+ * The message that an approver's key signs to sign in. Its prefix keeps it apart from votes, and its origin keeps other servers
+ * from relaying it.
+ */
 public final class SignInMessage {
     private static final Pattern ADDRESS =
             Pattern.compile("(https?)://([a-z0-9._-]{1,253}|\\[[0-9a-f:.]{2,45}])(?::([0-9]{1,5}))?/?");

@@ -6,7 +6,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an operation must be approved by, and for how long that holds.
+ * The approvals that an operation needs, and how long they stay valid.
  *
  * @param quorum who must agree
  * @param decideWithin how long a request waits for its quorum

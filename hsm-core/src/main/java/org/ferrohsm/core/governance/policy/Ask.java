@@ -3,8 +3,8 @@
 package org.ferrohsm.core.governance.policy;
 
 /**
- * One thing that a call does to a key, for which the rules are looked at. A call may do several: one that wraps a key uses two, and
- * the answers of some functions give what others are called.
+ * One action of a call on a key, to which rules are applied. A call can have several: wrapping uses two keys, and some functions
+ * effectively perform other operations too.
  */
 public record Ask(GovernedOperation operation, KeyFacts key, Why why) {
     /** Why the rules for an operation are looked at. */

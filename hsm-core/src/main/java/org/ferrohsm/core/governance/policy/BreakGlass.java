@@ -5,8 +5,8 @@ package org.ferrohsm.core.governance.policy;
 import java.time.Duration;
 
 /**
- * The way in an emergency: other persons, fewer as a rule, who may agree once a request has waited so long that those who
- * should decide it could have said no. Every such use is to be reviewed by those.
+ * The terms for an emergency. Other people, usually fewer, may approve a request once it has waited long enough for its usual
+ * approvers to deny it. Those then review each such use.
  *
  * @param quorum who must agree then
  * @param after how long a request has waited before

@@ -4,7 +4,7 @@ package org.ferrohsm.core.governance.policy;
 
 import java.util.List;
 
-/** What a policy says of one operation, and by which rules. */
+/** A policy's decision on one operation, with the rules that led to it. */
 public sealed interface Decision {
     /** E.g. {@code rule "release" (line 12)}, or that no rule covers it and the default holds. */
     String reason();
@@ -42,7 +42,7 @@ public sealed interface Decision {
     /** What a rule's module is asked about. */
     record Question(PolicyRule rule, RuleModule module, Ask ask) {}
 
-    /** The same with more in its reason. */
+    /** A copy with more in its reason. */
     default Decision noting(String note) {
         String reason = reason() + "; " + note;
         if (this instanceof NeedsApproval needs) {
@@ -54,7 +54,7 @@ public sealed interface Decision {
         return this instanceof Allow allow ? new Allow(reason, allow.limits()) : new Deny(reason);
     }
 
-    /** The same with the approval of more people, unless it denies. */
+    /** A copy with the approval of more people, unless it denies. */
     default Decision and(ApprovalTerms more, String why) {
         if (this instanceof NeedsApproval needs) {
             return new NeedsApproval(

@@ -12,7 +12,10 @@ import java.util.Set;
 import org.ferrohsm.core.ck.Cko;
 import org.jspecify.annotations.Nullable;
 
-/** What the rules of a policy say of one call: everything that it does must be allowed, on the strictest terms of all rules. */
+/**
+ * The combination of a policy's rules for one call: everything that the call does must be allowed, on the strictest terms of all
+ * rules.
+ */
 final class Judgement {
     private final PolicyDocument policy;
     private final @Nullable Long mechanism;

@@ -6,7 +6,7 @@ import java.util.Set;
 import org.ferrohsm.core.ck.Cko;
 
 /**
- * What rules look at in a key.
+ * The properties of a key that rules can match.
  *
  * @param tags its policy tags
  * @param objectClass CKO_*

@@ -7,7 +7,7 @@ import java.util.Set;
 import org.ferrohsm.core.text.Glob;
 
 /**
- * Which keys a rule is about: those that fit each of the three that is not empty.
+ * The keys that a rule selects. A key must match each of the three criteria that is not empty.
  *
  * @param tags one of these tags
  * @param classes one of these classes: {@code private-key}, {@code secret-key}, {@code public-key}

@@ -19,7 +19,7 @@ import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.crypto.object.PolicyTags;
 
 /**
- * How long keys stay in each state.
+ * A rule for how long keys stay in each state.
  *
  * @param tags the keys with one of these tags, or all keys if it is empty. Not labels, which anybody can change
  * @param hold why the keys must not be destroyed

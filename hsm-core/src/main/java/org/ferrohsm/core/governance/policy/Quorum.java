@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * How many persons of which groups must agree. A person counts for one group only, even one who belongs to several: a
+ * The number of people from each group who must agree. A person counts for one group only, even one who belongs to several: a
  * quorum of n is n persons.
  *
  * @param counts persons by group, each at least 1; empty where nobody need agree

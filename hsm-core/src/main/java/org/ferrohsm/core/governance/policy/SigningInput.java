@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ferrohsm.core.ck.Ckm;
 
-/** What a mechanism must be given for its signature to be one of a whole message, and of no other. */
+/** The input that a mechanism needs for its signature to cover exactly one whole message. */
 public enum SigningInput {
     /** The message itself. */
     MESSAGE("CKM_(SHA(3_)?[0-9]{3}_RSA_PKCS(_PSS)?|(EC)?DSA_SHA(3_)?[0-9]{3}|EDDSA|(ML|SLH)_DSA"

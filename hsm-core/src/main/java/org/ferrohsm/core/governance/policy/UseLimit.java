@@ -6,7 +6,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How often a rule lets one key be used.
+ * A rule's limit on the uses of one key.
  *
  * @param rule the rule's name, under which the uses are counted
  * @param uses at most so many
