@@ -2,61 +2,65 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.architecture;
 
-import static com.tngtech.archunit.base.DescribedPredicate.not;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.lang.conditions.ArchPredicates.are;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.ferrohsm.architecture.ProductClasses.CLASSES;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.ferrohsm.core.secret.SecretBytes;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Which classes may see a secret. */
+/** Holds the product to the list of classes that can see a secret. */
 @Tag("one-jdk")
 class SecretBytesRuleTest {
+    private static final Set<String> LISTED = KeyHandling.read().allClasses();
+    private static final Map<String, Set<WayIn>> USERS = KeyHandling.users(CLASSES);
+
     @Test
-    void secret_bytes_are_read_only_where_they_are_computed_with_or_sealed() {
-        noClasses()
-                .that(are(not(resideInAnyPackage(
-                        ArchitectureTest.FAMILY + "..",
-                        "org.ferrohsm.core.seal..",
-                        "org.ferrohsm.crypto.primitive..",
-                        "org.ferrohsm.core.secret..",
-                        "org.ferrohsm.crypto.threshold..",
-                        "org.ferrohsm.cli.softhsm..",
-                        "org.ferrohsm.cli.nss..",
-                        "org.ferrohsm.cli.pkcs11..",
-                        "org.ferrohsm.cli.pki..",
-                        "org.ferrohsm.audit.."))))
-                // Objects are encoded for sealing, and what is extractable is shown and digested on request.
-                .and()
-                .doNotHaveFullyQualifiedName("org.ferrohsm.core.token.ObjectCodec")
-                .and()
-                .doNotHaveFullyQualifiedName("org.ferrohsm.core.token.PrivateRows")
-                .and()
-                .doNotHaveFullyQualifiedName("org.ferrohsm.core.service.ObjectService")
-                .and()
-                .doNotHaveFullyQualifiedName("org.ferrohsm.core.service.CryptoService")
-                // A PIN goes to the daemon that checks it.
-                .and()
-                .doNotHaveFullyQualifiedName("org.ferrohsm.wire.WireWriter")
-                // A wrapped key is a message to its cipher, and loses its filling when it is unwrapped.
-                .and()
-                .doNotHaveFullyQualifiedName("org.ferrohsm.core.service.AuthenticatedWrapper")
-                .and()
-                .doNotHaveFullyQualifiedName("org.ferrohsm.core.service.ZeroPadding")
-                // CKM_HKDF_DATA derives an object that anybody may read.
-                .and()
-                .doNotHaveFullyQualifiedName("org.ferrohsm.core.service.DerivedData")
-                // A shared secret goes to a client of the HTTP service, if the rules for exporting it are met.
-                .and()
-                .doNotHaveFullyQualifiedName("org.ferrohsm.core.service.SharedSecrets")
-                // A key that was created to be handed out goes to its KMIP client.
-                .and()
-                .doNotHaveFullyQualifiedName("org.ferrohsm.core.service.HeldKeys")
-                .should()
-                .callMethod(SecretBytes.class, "use", java.util.function.Function.class)
-                .check(CLASSES);
+    void only_listed_classes_can_see_a_secret() {
+        assertEquals(
+                Map.of(),
+                unlisted(USERS),
+                "ask a listed class for the result, or else add these to " + KeyHandling.FILE);
+    }
+
+    @Test
+    void each_listed_class_needs_to_be() {
+        Set<String> needless = new TreeSet<>(LISTED);
+        needless.removeAll(USERS.keySet());
+
+        assertEquals(Set.of(), needless, "remove these from " + KeyHandling.FILE);
+    }
+
+    @Test
+    void no_class_of_a_feature_is_listed() {
+        assertEquals(
+                List.of(), LISTED.stream().filter(KeyHandling::isOfAFeature).toList());
+    }
+
+    @Test
+    void a_class_outside_the_list_breaks_the_rule_by_each_way_in() {
+        JavaClasses samples = new ClassFileImporter().importClasses(UnlistedUses.class.getDeclaredClasses());
+        Set<WayIn> seen = EnumSet.noneOf(WayIn.class);
+
+        samples.forEach(sample -> {
+            Map<String, Set<WayIn>> violations = unlisted(KeyHandling.users(List.of(sample)));
+            assertEquals(1, violations.size(), sample.getSimpleName());
+            violations.values().forEach(seen::addAll);
+        });
+
+        assertEquals(EnumSet.allOf(WayIn.class), seen);
+    }
+
+    private static Map<String, Set<WayIn>> unlisted(Map<String, Set<WayIn>> users) {
+        Map<String, Set<WayIn>> unlisted = new TreeMap<>(users);
+        unlisted.keySet().removeAll(LISTED);
+        return unlisted;
     }
 }
