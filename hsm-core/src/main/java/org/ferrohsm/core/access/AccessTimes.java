@@ -55,7 +55,10 @@ public final class AccessTimes {
                 .filter(each -> each.isOf(client, credential.expires()))
                 .findFirst();
         long excess = credential.info().kmipCertificate().isPresent() ? 0 : excess(credential, start);
-        long end = excess > 0 ? credential.expires() - excess : plan.revive(what, credential.expires());
+        long moved = credential.expires() - excess;
+        // One that moves back by less than the token's time does may have expired, and be valid again.
+        boolean hasExpired = credential.expires() <= plan.now() + plan.back();
+        long end = excess == 0 || (hasExpired && excess < plan.back()) ? plan.revive(what, moved) : moved;
         if (excess > 0) {
             plan.tell(what + " was made at the wrong time, and ends at " + TimeCorrection.time(end));
         }

@@ -178,6 +178,20 @@ class TimeResetTest {
     }
 
     @Test
+    void approvers_also_see_a_revived_credential_that_was_made_while_the_time_was_a_little_ahead() {
+        jump(Duration.ofMinutes(1), () -> {});
+        NewCredential token = credential(90);
+        jump(YEAR, () -> {});
+
+        UUID request = refused(this::reset);
+        assertTrue(words(request).contains(token.info().id() + " of shop until"), words(request));
+        time.passes(Duration.ofMinutes(20));
+        governed.approve(request, governed.olga);
+        reset();
+        use(token);
+    }
+
+    @Test
     void a_credential_that_is_made_before_the_reset_does_not_remove_those_that_it_revives() {
         NewCredential token = credential(90);
         jump(YEAR, () -> {});
