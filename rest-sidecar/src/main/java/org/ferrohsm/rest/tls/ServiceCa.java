@@ -66,6 +66,8 @@ record ServiceCa(X509Certificate certificate, PrivateKey key) {
         ExtensionsGenerator extensions = new ExtensionsGenerator();
         extensions.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
         extensions.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign));
+        // A machine that trusts it must not accept its word on code, mail or clients.
+        extensions.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth));
         V3TBSCertificateGenerator fields = fields(name, pair.getPublic(), BEGINNING, now.plus(LIFE));
         return new ServiceCa(sign(fields, extensions, pair.getPublic(), name, pair), pair.getPrivate());
     }

@@ -76,6 +76,14 @@ class OwnCertificateTest {
         assertTrue(said.contains("is not the CA that has issued it"), said);
     }
 
+    @Test
+    void the_ca_vouches_only_for_servers_and_for_no_other_ca() throws Exception {
+        started(folder);
+        X509Certificate ca = first(folder.resolve("ca.crt"));
+        assertEquals(List.of("1.3.6.1.5.5.7.3.1"), ca.getExtendedKeyUsage());
+        assertEquals(0, ca.getBasicConstraints());
+    }
+
     private static ServerCertificate started(Path folder) throws IOException {
         ServerCertificate server = new ServerCertificate(folder);
         server.createIfAbsent(HOST, START);
