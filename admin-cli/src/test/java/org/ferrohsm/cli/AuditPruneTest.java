@@ -88,6 +88,32 @@ class AuditPruneTest extends CliTest {
     }
 
     @Test
+    void an_archive_whose_records_were_not_yet_deleted_is_no_damage_unless_it_differs() throws IOException {
+        operator.hasToken("demo");
+        operator.succeeds("audit", "prune", file("1"));
+        operator.succeeds("audit", "export", file("2"));
+        operator.makesKey("aes:128", "k");
+        String[] verify = {"audit", "verify", "--archive", file("1"), "--archive", file("2")};
+        operator.succeeds(verify);
+
+        Files.writeString(folder.resolve("2"), "record 999 AAAA\n", StandardOpenOption.APPEND);
+        assertTrue(operator.runs(verify).code() >= 40);
+    }
+
+    @Test
+    void maintenance_lists_what_is_left_to_a_person_with_its_command() throws IOException {
+        Files.writeString(operator.configuration(), "audit.archive.records = 1", StandardOpenOption.APPEND);
+        operator.hasToken("demo");
+
+        String said = operator.succeeds("maintain").out();
+        assertTrue(said.matches("(?s).*\nto do +log-size: [^\n]*`ferrohsm audit prune FILE`.*"), said);
+        assertTrue(operator.succeeds("maintain", "--json")
+                .json()
+                .findValuesAsText("command")
+                .contains("ferrohsm audit prune FILE"));
+    }
+
+    @Test
     void archives_in_a_place_are_found_and_verified_by_its_name() throws IOException {
         assertEquals(ExitCode.USAGE.code(), operator.runs("audit", "prune").code());
         Files.writeString(operator.configuration(), "backup.to = " + file("place"), StandardOpenOption.APPEND);

@@ -102,7 +102,9 @@ public final class AuditVerify implements Callable<Integer> {
             VerifyReport report = watched(
                     audit.service().last(),
                     progress -> copies.use(
-                            evidence, archives, inputs -> audit.service().verifyStore(inputs, progress)));
+                            evidence,
+                            audit.service().pruned(archives),
+                            inputs -> audit.service().verifyStore(inputs, progress)));
             return print(report, "the audit log", audit.stateUnknown(), audit.rootDamaged(), copies);
         }
     }

@@ -3,8 +3,11 @@
 package org.ferrohsm.core.maintenance;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -165,9 +168,41 @@ public final class AuditService {
         });
     }
 
+    /** The archives without a last one whose records are all still in the store, as a prune leaves it that was interrupted. */
+    public List<Path> pruned(List<Path> archives) {
+        int last = archives.size() - 1;
+        return last >= 0 && isBeginningOfStore(archives.get(last)) ? archives.subList(0, last) : archives;
+    }
+
+    private boolean isBeginningOfStore(Path file) {
+        // A pipe can be read only once.
+        if (!Files.isRegularFile(file)) {
+            return false;
+        }
+        try (AuditSource archive = AuditExport.open(file);
+                AuditSource store = log.open(0, false)) {
+            AuditRow row = archive.next();
+            boolean hasRecords = row != null;
+            while (row != null && isSame(row, store.next())) {
+                row = archive.next();
+            }
+            return hasRecords && row == null;
+        } catch (IOException | UncheckedIOException e) {
+            // Its reader names the cause.
+            return false;
+        }
+    }
+
+    private static boolean isSame(AuditRow one, @Nullable AuditRow other) {
+        return other != null
+                && one.seq() == other.seq()
+                && Arrays.equals(one.record(), other.record())
+                && Arrays.equals(one.mac(), other.mac());
+    }
+
     /** The store's log, after the records in its archives. */
     public LogReading readingAfter(List<Path> archives) {
-        return (from, work) -> AuditEvidence.NONE.use(archives, inputs -> {
+        return (from, work) -> AuditEvidence.NONE.use(pruned(archives), inputs -> {
             try (AuditSource store = log.open(from, false)) {
                 work.accept(inputs.log(List.of(store)));
             }

@@ -209,6 +209,27 @@ class UpkeepTest {
     }
 
     @Test
+    void the_votes_of_ended_requests_are_copied_and_watched_like_their_archive() throws IOException {
+        store.settings.put("backup.to", store.place + " " + place);
+        // Its first policy was voted on.
+        new GovernedToken(store.open()).close();
+        store.later = Duration.ofDays(1);
+        try (HsmFixture fixture = store.open()) {
+            fixture.hsm.continuousBackups().flush();
+            Path there = Path.of(admin(fixture).store().archiveLog().name() + ".zip");
+            Path here = store.place.resolve(place.relativize(there));
+            Files.delete(there);
+            assertEquals(Outcome.DONE, step(fixture, Upkeep.COPIES).outcome());
+            assertArrayEquals(Files.readAllBytes(here), Files.readAllBytes(there));
+
+            Files.delete(here);
+            Files.delete(there);
+            String said = step(fixture, Upkeep.COPIES).text();
+            assertTrue(said.contains(".audit.zip is missing or damaged in every place"), said);
+        }
+    }
+
+    @Test
     void archiving_waits_three_days_for_a_webhook_that_has_not_sent_its_events() {
         store.settings.put("audit.archive.records", "1");
         try (GovernedToken governed = new GovernedToken(store.open())) {

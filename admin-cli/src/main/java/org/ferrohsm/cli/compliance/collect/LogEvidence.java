@@ -38,8 +38,8 @@ final class LogEvidence {
         List<String> keys = audit.checkpoint().keys();
         UUID id = audit.summary().log().orElseThrow();
         AuditService service = new AuditService(new PagedLog(audit));
-        VerifyReport report =
-                copies.use(inputs.evidence(), inputs.archives(), files -> service.verifyAndRead(files, reader));
+        VerifyReport report = copies.use(
+                inputs.evidence(), service.pruned(inputs.archives()), files -> service.verifyAndRead(files, reader));
 
         fact("log", id);
         keys.stream().limit(1).forEach(key -> fact("checkpoint key", key));

@@ -117,7 +117,7 @@ public final class StateEntries {
                 content);
     }
 
-    public static void write(DataOutput out, UUID id) throws IOException {
+    static void write(DataOutput out, UUID id) throws IOException {
         out.writeLong(id.getMostSignificantBits());
         out.writeLong(id.getLeastSignificantBits());
     }
@@ -129,7 +129,7 @@ public final class StateEntries {
         }
     }
 
-    public static UUID uuid(DataInput in) throws IOException {
+    static UUID uuid(DataInput in) throws IOException {
         return new UUID(in.readLong(), in.readLong());
     }
 

@@ -74,7 +74,7 @@ final class ArchiveCopies {
 
     /** Returns whether any place has it. */
     private boolean complete(KeptArchive archive, boolean readsBack) throws IOException {
-        String name = archive.file().name();
+        String name = archive.name();
         List<Place> having = new ArrayList<>();
         listed.forEach((place, sizes) -> {
             if (sizes.getOrDefault(name, -1L) == archive.size()) {
@@ -101,7 +101,7 @@ final class ArchiveCopies {
 
     private void lost(KeptArchive archive) {
         long now = parts.clock().millis();
-        String problem = "the archive " + archive.file().name() + " is missing or damaged in every place";
+        String problem = "the archive " + archive.name() + " is missing or damaged in every place";
         if (archive.lostMillis() == 0) {
             parts.audit()
                     .append(AuditEvent.of(AuditAction.BACKUP_PLACE)

@@ -146,7 +146,7 @@ final class Archiving {
             place.add(file.name(), new DigestInputStream(in, sent));
         }
         try {
-            KeptArchive kept = KeptArchive.of(file, place.read(file.name()));
+            KeptArchive kept = KeptArchive.of(file.name(), place.read(file.name()));
             if (!kept.sha256().equals(HexFormat.of().formatHex(sent.digest()))) {
                 throw new IOException(file.nameIn(place) + " is not as it was written");
             }
@@ -166,8 +166,8 @@ final class Archiving {
         }
     }
 
-    /** They are deleted once {@code first} has given them back. Returns what has failed, which does not undo the prune. */
-    private List<String> moveAttachments(ArchiveFile file, Place first) {
+    /** They are deleted once the place has given them back. Returns what has failed, which does not undo the prune. */
+    private List<String> moveAttachments(ArchiveFile file, Place place) {
         String name = file.name() + ArchiveAttachments.SUFFIX;
         try {
             ArchiveAttachments attachments =
@@ -180,9 +180,9 @@ final class Archiving {
                 try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(zip))) {
                     attachments.write(out);
                 }
-                put(zip, name, first);
+                put(zip, name, place);
                 attachments.remove();
-                return copy(zip, name, first);
+                return List.of();
             } finally {
                 Files.deleteIfExists(zip);
             }
@@ -191,33 +191,18 @@ final class Archiving {
         }
     }
 
-    private List<String> copy(Path zip, String name, Place first) {
-        List<String> failures = new ArrayList<>();
-        for (Place place : parts.backups().configured()) {
-            try {
-                if (!place.name().equals(first.name())) {
-                    put(zip, name, place);
-                }
-            } catch (IOException e) {
-                failures.add("copy " + name + " from " + first.name() + " to " + place.name() + ", which has failed: "
-                        + e.getMessage());
-            }
-        }
-        return failures;
-    }
-
-    private static void put(Path content, String name, Place place) throws IOException {
-        MessageDigest sent = HostJce.sha256();
-        MessageDigest stored = HostJce.sha256();
-        try (InputStream in = new DigestInputStream(Files.newInputStream(content), sent)) {
+    private void put(Path zip, String name, Place place) throws IOException {
+        KeptArchive kept = KeptArchive.of(name, Files.newInputStream(zip));
+        try (InputStream in = Files.newInputStream(zip)) {
             place.add(name, in);
         }
-        try (InputStream in = new DigestInputStream(place.read(name), stored)) {
-            in.transferTo(OutputStream.nullOutputStream());
-        }
-        if (!MessageDigest.isEqual(sent.digest(), stored.digest())) {
+        if (!kept.isIntactIn(place)) {
             throw new IOException(place.name() + "/" + name + " is not as it was written");
         }
+        parts.transactions().write(tx -> {
+            KeptArchive.change(parts.backups().entries(), tx, all -> all.add(kept));
+            return true;
+        });
     }
 
     /** Records that contradict each other are still evidence, but a broken chain cannot be archived. */

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
-import org.ferrohsm.core.backup.ArchiveFile;
 import org.ferrohsm.core.backup.continuous.StateEntries;
 import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.crypto.primitive.HostJce;
@@ -21,30 +20,30 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
 /**
- * An archive that the store has put into its places.
+ * An archive, or the ZIP file beside one, that the store has put into its places.
  *
  * @param sha256 in hex
  * @param lostMillis when it was first found in none of them; 0 while one has it
  */
-record KeptArchive(ArchiveFile file, long size, String sha256, long lostMillis) implements StateEntries.Encodable {
+record KeptArchive(String name, long size, String sha256, long lostMillis) implements StateEntries.Encodable {
     private static final String ENTRY = "archives";
 
     /** Reads a file to its end, and closes it. */
-    static KeptArchive of(ArchiveFile file, InputStream content) throws IOException {
+    static KeptArchive of(String name, InputStream content) throws IOException {
         MessageDigest digest = HostJce.sha256();
         try (InputStream in = new DigestInputStream(content, digest)) {
             long size = in.transferTo(OutputStream.nullOutputStream());
-            return new KeptArchive(file, size, HexFormat.of().formatHex(digest.digest()), 0);
+            return new KeptArchive(name, size, HexFormat.of().formatHex(digest.digest()), 0);
         }
     }
 
     /** Reads all of it back. */
     boolean isIntactIn(Place place) throws IOException {
-        return of(file, place.read(file.name())).sha256.equals(sha256);
+        return of(name, place.read(name)).sha256.equals(sha256);
     }
 
     KeptArchive lostSince(long millis) {
-        return new KeptArchive(file, size, sha256, millis);
+        return new KeptArchive(name, size, sha256, millis);
     }
 
     /** Oldest first. */
@@ -61,19 +60,13 @@ record KeptArchive(ArchiveFile file, long size, String sha256, long lostMillis) 
 
     @Override
     public void write(DataOutput out) throws IOException {
-        StateEntries.write(out, file.log());
-        out.writeLong(file.first());
-        out.writeLong(file.end());
+        out.writeUTF(name);
         out.writeLong(size);
         out.writeUTF(sha256);
         out.writeLong(lostMillis);
     }
 
     private static KeptArchive read(DataInput in) throws IOException {
-        return new KeptArchive(
-                new ArchiveFile(StateEntries.uuid(in), in.readLong(), in.readLong()),
-                in.readLong(),
-                in.readUTF(),
-                in.readLong());
+        return new KeptArchive(in.readUTF(), in.readLong(), in.readUTF(), in.readLong());
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.Maintenance;
 import org.ferrohsm.core.admin.Maintenance.Outcome;
@@ -16,6 +17,7 @@ import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Requester;
+import org.ferrohsm.core.maintenance.ArchiveAttachments;
 import org.ferrohsm.crypto.engine.RunningCall;
 import org.ferrohsm.store.api.ReserveUse;
 
@@ -138,7 +140,10 @@ public final class Upkeep {
         return new Step(
                 ARCHIVE,
                 Outcome.DONE,
-                "Moved records " + done.first() + " to " + (done.end() - 1) + " to " + done.name() + ".");
+                "Moved records " + done.first() + " to " + (done.end() - 1) + " to " + done.name()
+                        + done.warnings().stream()
+                                .map(warning -> "; " + warning)
+                                .collect(Collectors.joining()) + ".");
     }
 
     /** Archived events are never sent. */
@@ -165,9 +170,12 @@ public final class Upkeep {
         if (!problems.isEmpty()) {
             return failed(COPIES, String.join("; ", problems));
         }
-        int count = parts.transactions()
+        long count = parts
+                .transactions()
                 .read(tx -> KeptArchive.load(parts.backups().entries(), tx))
-                .size();
+                .stream()
+                .filter(kept -> !kept.name().endsWith(ArchiveAttachments.SUFFIX))
+                .count();
         return count == 0 || !parts.backups().isOn()
                 ? new Step(COPIES, Outcome.SKIPPED, "No archive is kept in a place.")
                 : new Step(COPIES, Outcome.DONE, "Every place has every archive, " + count + " in all.");
