@@ -81,7 +81,7 @@ class BatchesIT {
 
     @Test
     void the_machines_daemon_does_too() throws IOException {
-        Home home = home("trips");
+        Home home = home("trips", SOCKET_ONLY);
         try (Daemon daemon = home.daemon()) {
             run(home, library(), "trips");
             assertEquals(143, daemon.terminate());
