@@ -356,7 +356,7 @@ reproducible.run = scripts/reproducible.sh target/release
 # Benchmarks
 
 bench-core.about = the default: the library, the provider and the core. WHAT can also name a part of benchmarks/run.sh, such as jca
-bench-core.packages = build test bench
+bench-core.packages = build test bench cluster lint-python
 bench-core.run = benchmarks/run.sh $(filter-out core,$(WHAT))
 
 bench-symmetric.about = HMAC, CBC and GCM through a private daemon and the machine's, against SoftHSM2
