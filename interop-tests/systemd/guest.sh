@@ -249,7 +249,7 @@ part_cluster() {
     runuser -u postgres -- psql -q -c "CREATE ROLE ferrohsm LOGIN PASSWORD 'secret'" -c 'CREATE DATABASE hsm OWNER ferrohsm'
     (umask 077 && echo secret >/etc/ferrohsm/db.password)
     typed ferrohsm server init --store 'postgres://ferrohsm@127.0.0.1/hsm?standby=none&password-file=/etc/ferrohsm/db.password' \
-        --url "$url:8443" --seal file --holders ann,bob,eve --backup-to none --anchor none --out $shared/cluster --taken --yes
+        --url "$url:8443" --seal file --holders ann,bob,eve --backup-to none --anchor none --out $shared/cluster --yes
     ferrohsm token init --label acme --so-pin env:SO_PIN --pin env:PIN
     ferrohsm key generate --type ec:P-256 --label both --pin env:PIN
     ferrohsm key export both --out $shared/both.pem
