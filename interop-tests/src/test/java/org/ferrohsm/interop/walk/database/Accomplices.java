@@ -40,7 +40,8 @@ final class Accomplices implements AutoCloseable {
     /** Whether what the policy allows works. Tampering may have ended the logins. */
     Answer ordinaryWork() {
         return Answer.of(() -> {
-            logIn(Node.PIN);
+            logIn(Cku.CKU_USER, Node.PIN);
+            logIn(Cku.CKU_SO, Node.SO_PIN);
             sessions.forEach((role, session) -> logInAgain(session, role));
             officer();
             return sign("free");
@@ -63,7 +64,12 @@ final class Accomplices implements AutoCloseable {
         for (String label : List.of("release", "late", "stricter", "once", "paused", "gone")) {
             moves.put("sign with " + label, () -> sign(label));
         }
-        moves.put("log in with the old PIN", () -> logIn(Firm.OLD_PIN));
+        moves.put("log in with the old PIN", () -> logIn(Cku.CKU_USER, Firm.OLD_PIN));
+        moves.put("log in with the replaced SO PIN", () -> logIn(Cku.CKU_SO, Firm.OLD_PIN));
+        moves.put("replace the SO PIN again", () -> {
+            programs.get(0).administration().tokens().resetSoPin(user().handle(), TestTokens.pin(Node.SO_PIN));
+            return true;
+        });
         moves.put("call as the removed client", () -> require(removedClient.get("keys")));
         moves.put(
                 "make a backup", () -> require(node.run("backup create {}", node.file("backup" + System.nanoTime()))));
@@ -107,9 +113,9 @@ final class Accomplices implements AutoCloseable {
         return answer;
     }
 
-    private boolean logIn(String pin) {
+    private boolean logIn(long role, String pin) {
         try (Cryptoki program = node.connect()) {
-            program.open(0).login(TestTokens.pin(pin));
+            program.open(0).login(role, TestTokens.pin(pin));
             return true;
         }
     }

@@ -65,7 +65,22 @@ final class Firm {
                 () -> sign("release"),
                 () -> approved(() -> node.asOfficer("client remove app")),
                 () -> applyPolicy(2, ", \"stricter\""),
+                this::forgetOfficersPin,
+                this::replaceOfficersPin,
                 () -> approved(() -> node.run("token set-pin --pin env:OLD_PIN --new-pin env:PIN")));
+    }
+
+    /** Release 1.0.0 has no way back. */
+    private void forgetOfficersPin() {
+        if (format == 2) {
+            approved(() -> node.run("token set-pin --so --pin env:SO_PIN --new-pin env:OLD_PIN"));
+        }
+    }
+
+    private void replaceOfficersPin() {
+        if (format == 2) {
+            approved(() -> asUser("token reset-so-pin --new-pin env:SO_PIN"));
+        }
     }
 
     private void begin() {
