@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# write.sh DIST FOLDER [--clashes]: has the release in DIST write the stores that ReleasedStoresTest opens, into the new FOLDER.
-# --clashes adds those with clashing keys, which only b9c3ed2 could write.
+# write.sh DIST FOLDER [--clashes | --pending]: has the release in DIST write the stores that ReleasedStoresTest opens, into the new FOLDER.
+# --clashes adds those with clashing keys, which only b9c3ed2 could write. --pending writes only the one with open requests.
 # Needs curl and jq. The stores of a release are written once, and never changed.
 set -eu
 
@@ -93,6 +93,36 @@ finish() {
     gzip -9n <store.db >"$out/store.db.gz"
     cp .config/ferrohsm/seal.key "$out"
 }
+
+if [ "${3:-}" = --pending ]; then
+    # Calls of the HTTP service that nobody has voted on yet.
+    begin pending
+    client
+    post /api/v1/keys '{"label": "release", "type": "rsa:2048"}'
+    post /api/v1/keys '{"label": "ledger", "type": "aes:256"}'
+    post /v1/transit/keys/tenants '{"derived": true}'
+    ledger=$(post /api/v1/keys/ledger/encrypt "{\"plaintext\": \"$message\", \"associatedData\": \"$message\"}" |
+        jq -c --arg associatedData "$message" '{ciphertext, $associatedData}')
+    tenant=$(post /v1/transit/encrypt/tenants "{\"plaintext\": \"$message\", \"context\": \"$message\"}" |
+        jq -c --arg context "$message" '{ciphertext: .data.ciphertext, $context}')
+    cat >policy.json <<'END'
+{"ferrohsm-policy": 1, "version": 1, "default": "allow",
+ "administration": {"approvals": [{"group": "officers", "count": 1}]},
+ "rules": [{"name": "all", "keys": {"labels": ["release", "ledger", "tenants"]}, "operations": ["sign", "decrypt"],
+            "approvals": [{"group": "officers", "count": 1}]}]}
+END
+    "$ferrohsm" approver keygen ann.key --passphrase env:PHRASE
+    officer approver enroll ann --group officers --public ann.key.pub
+    approved officer policy apply policy.json
+    signature=$(post /api/v1/keys/release/sign "{\"data\": \"$message\"}" | jq -er .result)
+    plaintext=$(post /api/v1/keys/ledger/decrypt "$ledger" | jq -er .result)
+    post /v1/transit/decrypt/tenants "$tenant" && exit 1
+    cp ann.key "$out"
+    touch data.jsonl
+    finish "$(jq -n --arg signature "$signature" --arg plaintext "$plaintext" --arg tenant "$tenant" '{$signature, $plaintext, $tenant}')"
+    rm "$out/store.backup"
+    exit
+fi
 
 if [ "${3:-}" = --clashes ]; then
     # Transit's versions under one label.

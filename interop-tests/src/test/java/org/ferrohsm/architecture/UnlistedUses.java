@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.architecture;
 
+import java.security.PrivateKey;
 import java.util.function.Function;
 import org.ferrohsm.core.attribute.SecretAttributes;
 import org.ferrohsm.core.call.MechanismCall;
@@ -11,6 +12,7 @@ import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.token.ObjectSealer;
 import org.ferrohsm.core.token.PrivateRows;
 import org.ferrohsm.core.token.TokenKeys;
+import org.ferrohsm.crypto.engine.EncodedPair;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.engine.WebSignature;
 import org.ferrohsm.crypto.mechanism.KeyCodec;
@@ -35,6 +37,12 @@ final class UnlistedUses {
     static final class BeginsWith {
         Object use(SecretBytes secret) {
             return secret.beginsWith(each -> true, ':');
+        }
+    }
+
+    static final class Adopt {
+        Object use(byte[] value) {
+            return SecretBytes.adopt(value);
         }
     }
 
@@ -113,6 +121,18 @@ final class UnlistedUses {
     static final class IssuersKey {
         Object use(Engines engines, byte[] pkcs8) {
             return WebSignature.ES256.open(engines, pkcs8);
+        }
+    }
+
+    static final class Encoding {
+        Object use(PrivateKey key) {
+            return key.getEncoded();
+        }
+    }
+
+    static final class PostQuantumPair {
+        Object use(EncodedPair pair) {
+            return pair.privateKey();
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.ferrohsm.core.attribute.SecretAttributes;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.token.ObjectSealer;
+import org.ferrohsm.crypto.engine.EncodedPair;
 import org.ferrohsm.crypto.object.HsmObject;
 
 /** A kind of call by which a class gets a secret, or computes with one. Most go by the signature, so new methods are covered too. */
@@ -21,6 +22,12 @@ enum WayIn {
         @Override
         boolean covers(JavaClass caller, CodeUnitAccessTarget target) {
             return is(target, SecretBytes.class, "use", "beginsWith");
+        }
+    },
+    MAKE("makes a `SecretBytes` from plain bytes, within the daemon") {
+        @Override
+        boolean covers(JavaClass caller, CodeUnitAccessTarget target) {
+            return isInDaemon(caller) && is(target, SecretBytes.class, "adopt", "copyOf");
         }
     },
     TAKE("takes a secret attribute out of an object") {
@@ -64,11 +71,13 @@ enum WayIn {
                                     && !caller.getPackageName().equals(owner)));
         }
     },
-    ENGINE("passes or gets a private or secret key in the form of Java or Bouncy Castle, within the daemon") {
+    ENGINE("makes, uses, passes or gets a private or secret key in an engine's form, within the daemon") {
         @Override
         boolean covers(JavaClass caller, CodeUnitAccessTarget target) {
-            return !OUTSIDE_THE_DAEMON.contains(ProductClasses.moduleOf(caller))
-                    && Stream.concat(target.getRawParameterTypes().stream(), Stream.of(target.getRawReturnType()))
+            return isInDaemon(caller)
+                    && Stream.concat(
+                                    target.getRawParameterTypes().stream(),
+                                    Stream.of(target.getOwner(), target.getRawReturnType()))
                             .anyMatch(WayIn::isEngineKey);
         }
     };
@@ -109,7 +118,12 @@ enum WayIn {
         return target.getRawParameterTypes().stream().anyMatch(type -> type.isEquivalentTo(parameter));
     }
 
+    private static boolean isInDaemon(JavaClass type) {
+        return !OUTSIDE_THE_DAEMON.contains(ProductClasses.moduleOf(type));
+    }
+
     private static boolean isEngineKey(JavaClass type) {
-        return ENGINE_KEY.matcher(type.getName()).matches();
+        return type.isEquivalentTo(EncodedPair.class)
+                || ENGINE_KEY.matcher(type.getName()).matches();
     }
 }

@@ -62,7 +62,7 @@ public final class LogEntries {
     public Optional<byte[]> load(StoreReader tx, String name) {
         try {
             UUID known = log;
-            return new SealedEntry(name).loadBytes(tx, known == null ? log(tx) : known, key);
+            return entry(name).loadBytes(tx, known == null ? log(tx) : known, key);
         } catch (HsmException e) {
             return Optional.empty();
         }
@@ -70,7 +70,15 @@ public final class LogEntries {
 
     /** Fails in a store that has been retired, which has no head. */
     public void save(StoreWriter tx, String name, byte[] content) {
-        new SealedEntry(name).saveBytes(tx, log(tx), content, key, random);
+        entry(name).saveBytes(tx, log(tx), content, key, random);
+    }
+
+    /** The keys that sign checkpoints are sealed in the same way, and this class's callers must not see them. */
+    private static SealedEntry entry(String name) {
+        if (name.equals(CheckpointKeys.ENTRY.name())) {
+            throw new IllegalArgumentException(name + " holds keys");
+        }
+        return new SealedEntry(name);
     }
 
     /** The id of the store's log. */

@@ -62,7 +62,7 @@ public record GovernedAction(
         List<HsmObject> more,
         @Nullable Batch batch) {
 
-    /** A operation with one key. */
+    /** An operation with one key. */
     public GovernedAction(
             UUID token,
             Requester requester,
@@ -91,7 +91,7 @@ public record GovernedAction(
                 null);
     }
 
-    /** A operation that gives nothing else. */
+    /** An operation that implies no other. */
     public GovernedAction(
             UUID token,
             Requester requester,

@@ -10,7 +10,7 @@ import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.VersionId;
 
 /**
- * Finds the objects under a protected name that do not belong to its key. Earlier releases let it in, or it was there before the
+ * Finds the objects under a protected name that do not belong to its key. Earlier releases let them in, or they were there before the
  * policy.
  */
 final class NameConflicts {

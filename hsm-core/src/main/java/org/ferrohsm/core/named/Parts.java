@@ -15,10 +15,7 @@ import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.crypto.object.KeyStatus;
 import org.ferrohsm.crypto.object.VersionId;
 
-/**
- * Keeps a version's public key and certificate with it (invariant 3). Its public key and its certificate follow it, unless a copy
- * shares them.
- */
+/** Keeps a version's public key and certificate with it, unless a copy shares them (invariant 3). */
 final class Parts {
     private final Draft draft;
     private final KeyChange change;

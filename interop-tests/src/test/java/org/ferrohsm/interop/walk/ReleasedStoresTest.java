@@ -186,6 +186,36 @@ class ReleasedStoresTest {
         assertTrue(node.asUser("key destroy release").text().contains("ask the release managers"));
     }
 
+    /** The vote is cast before any call is repeated, so it can only be on a request that the release opened. */
+    @Test
+    void requests_that_a_release_opened_are_approved_and_carried_out() throws IOException {
+        open("1.0.0/pending", false);
+        assertEquals(202, web.get(fact("signature")).code());
+
+        node.approveAll(ann("1.0.0/pending"));
+
+        String signature =
+                web.get(fact("signature")).succeeded().json().path("signature").asText();
+        assertTrue(web.post("keys/release/verify", "{'data': '" + MESSAGE + "', 'signature': '" + signature + "'}")
+                .succeeded()
+                .json()
+                .path("valid")
+                .asBoolean());
+        assertEquals(
+                MESSAGE,
+                web.get(fact("plaintext")).succeeded().json().path("plaintext").asText());
+        assertEquals(
+                MESSAGE,
+                web.post("/v1/transit/decrypt/tenants", fact("tenant"))
+                        .succeeded()
+                        .json()
+                        .at("/data/plaintext")
+                        .asText());
+        assertEquals(
+                403, web.post("/v1/transit/decrypt/tenants", fact("tenant")).code(), "the approval is spent");
+        node.run("audit verify").succeeded();
+    }
+
     @ParameterizedTest
     @FieldSource("GOVERNED")
     void hidden_versions_come_back_from_a_backup_with_the_old_approvers_key(String store) throws IOException {

@@ -33,7 +33,7 @@ public record GovernanceTime(Clock clock, LongSupplier nanos, String boot) {
                     : millis - earlier.millis;
         }
 
-        /** Like {@link #since}, moment of its boot, at a time of day that is {@code latest} at most. */
+        /** A copy with the same count of its boot, and a time of day that is {@code latest} at most. */
         public Mark notAfter(long latest) {
             return new Mark(Math.min(millis, latest), nanos, boot);
         }

@@ -1,0 +1,29 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.audit.search;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.nio.file.Path;
+import org.ferrohsm.audit.log.LogEntries;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LogEntriesTest {
+    private static final String CHECKPOINT_KEYS = "audit.signer";
+
+    @Test
+    void the_keys_that_sign_checkpoints_can_be_neither_read_nor_replaced(@TempDir Path folder) {
+        try (WrittenLog log = new WrittenLog(folder)) {
+            LogEntries entries = new LogEntries(log.settings.key(), log.settings.random());
+
+            assertThrows(IllegalArgumentException.class, () -> log.store.read(tx -> entries.load(tx, CHECKPOINT_KEYS)));
+            assertThrows(
+                    IllegalArgumentException.class,
+                    () -> log.store.write(tx -> {
+                        entries.save(tx, CHECKPOINT_KEYS, new byte[1]);
+                        return true;
+                    }));
+        }
+    }
+}
