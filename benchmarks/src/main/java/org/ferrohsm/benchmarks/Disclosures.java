@@ -71,6 +71,7 @@ public final class Disclosures {
                         Optional.empty(),
                         Optional.empty(),
                         Set.of(Column.WHAT),
+                        List.of(),
                         out);
             }
             double disclosing = secondsSince(start);
@@ -125,6 +126,7 @@ public final class Disclosures {
                             audit.service().readingAfter(List.of()),
                             Optional.empty(),
                             Optional.empty(),
+                            List.of(),
                             new SecureRandom())
                     .write(List.of(APPROVED), Map.of(FAILED, 100L), out);
         }

@@ -36,6 +36,8 @@ import org.ferrohsm.audit.log.CheckpointKeys;
 import org.ferrohsm.audit.log.EpochKey;
 import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
 import org.ferrohsm.core.ck.Ckr;
+import org.ferrohsm.core.governance.approval.VoteCounter;
+import org.ferrohsm.core.profile.ProfileRules;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -329,6 +331,17 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .areAssignableTo(Ckr.class)
                 .check(CLASSES);
+    }
+
+    @Test
+    void the_product_never_leaves_a_rule_out() {
+        for (Class<?> type : List.of(ProfileRules.class, VoteCounter.class)) {
+            List<Integer> uses = CLASSES.get(type).getMethods().stream()
+                    .filter(method -> method.getName().equals("without"))
+                    .map(method -> method.getAccessesToSelf().size())
+                    .toList();
+            assertEquals(List.of(0), uses, "calls of and references to " + type.getSimpleName() + ".without");
+        }
     }
 
     @Test

@@ -37,7 +37,7 @@ import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.core.token.TokenAdmin;
+import org.ferrohsm.core.token.TokenLabels;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -144,8 +144,8 @@ public final class Apply extends Verb {
     private Target look(Hsm hsm, ApplyInput input, DeclaredToken declared, Options options) {
         Optional<Token> token = find(hsm, declared.label());
         if (token.isEmpty()) {
-            TokenAdmin.requireDistinct(declared.label(), hsm.labels());
-            TokenAdmin.requireDistinct(
+            TokenLabels.requireDistinct(declared.label(), hsm.labels());
+            TokenLabels.requireDistinct(
                     declared.label(),
                     input.all().stream().map(DeclaredToken::label).toList());
             declared.policy().ifPresent(hsm::checkPolicy);

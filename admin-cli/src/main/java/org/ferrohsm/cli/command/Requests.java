@@ -15,7 +15,6 @@ import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.Vote;
 import org.ferrohsm.core.governance.change.ChangeText;
-import org.ferrohsm.core.governance.change.Difference;
 import org.ferrohsm.core.governance.change.RequestFile;
 import org.ferrohsm.core.governance.people.Approver;
 import org.ferrohsm.core.governance.people.People;
@@ -49,11 +48,6 @@ public record Requests(GovernanceOperations governance, long session) {
             }
             return new RequestFile(request, Optional.empty());
         }
-    }
-
-    /** See {@link Difference#of(Request, Optional)}. */
-    public List<Difference.Line> difference(Request request) {
-        return file(request).difference();
     }
 
     public RequestState state(UUID id) {

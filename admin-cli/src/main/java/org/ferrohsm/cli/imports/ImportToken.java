@@ -20,6 +20,7 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.token.TokenAdmin;
+import org.ferrohsm.core.token.TokenLabels;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -47,7 +48,7 @@ abstract class ImportToken extends ImportVerb {
                 return copy(hsm, source, Destination.of(hsm, existing.get(), session));
             }
             if (existing.isEmpty()) {
-                TokenAdmin.requireDistinct(label, hsm.labels());
+                TokenLabels.requireDistinct(label, hsm.labels());
             }
             requireUserPin(userPin);
             if (dryRun) {

@@ -7,7 +7,6 @@ import java.util.Optional;
 import org.ferrohsm.cli.command.CredentialFile;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.KeyChoice;
-import org.ferrohsm.cli.command.KeyName;
 import org.ferrohsm.cli.command.PinOption;
 import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.TrustOption;
@@ -69,12 +68,6 @@ final class ServerOptions {
         return Optional.of(new AuthenticatedClient(service, identity(invocation, service), invocation::remark));
     }
 
-    /** The label of the key that is meant. */
-    static String label(KeyName key, PinOption pin, TokenOption choice) {
-        refuse(pin, choice);
-        return label(key);
-    }
-
     static void refuse(PinOption pin, TokenOption choice) {
         if (pin.isGiven() || choice.isGiven()) {
             throw new CliException(
@@ -83,6 +76,7 @@ final class ServerOptions {
         }
     }
 
+    /** The label of the key that is meant. */
     static String label(KeyChoice key) {
         return key.name()
                 .orElseThrow(() -> new CliException(ExitCode.USAGE, "--server needs the key's name, and takes no id"));

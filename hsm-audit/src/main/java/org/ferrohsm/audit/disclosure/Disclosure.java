@@ -39,13 +39,7 @@ public record Disclosure(Period period, Set<Column> columns, List<Row> drawn) {
     /** The shown values of one record, and the hash of its whole row. */
     public record Row(long seq, Map<Column, String> values, byte[] hash) {}
 
-    /** The times are widened to those of tallies. */
-    public static Period write(
-            LogReading log, Optional<Instant> since, Optional<Instant> until, Set<Column> columns, Writer text) {
-        return write(log, since, until, columns, List.of(), text);
-    }
-
-    /** The same, with proofs for the checkpoints in {@code anchors}. */
+    /** The times are widened to those of tallies. It has proofs for the checkpoints in {@code anchors}. */
     public static Period write(
             LogReading log,
             Optional<Instant> since,

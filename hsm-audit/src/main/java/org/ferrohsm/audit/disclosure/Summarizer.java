@@ -39,12 +39,7 @@ public final class Summarizer {
     private final Map<Counter, Long> counts = new HashMap<>();
     private BigInteger blinding = BigInteger.ZERO;
 
-    /** The times are widened to those of tallies. */
-    public Summarizer(LogReading log, Optional<Instant> since, Optional<Instant> until, SecureRandom random) {
-        this(log, since, until, List.of(), random);
-    }
-
-    /** The same, with proofs for the checkpoints in {@code anchors}. */
+    /** The times are widened to those of tallies. It has proofs for the checkpoints in {@code anchors}. */
     public Summarizer(
             LogReading log,
             Optional<Instant> since,

@@ -11,11 +11,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.ferrohsm.audit.cbor.CborException;
-import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
-import org.ferrohsm.audit.record.AuditRecord;
-import org.ferrohsm.audit.tally.Tally;
 import org.ferrohsm.audit.tlog.TreeHash;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -45,7 +41,7 @@ public final class AuditLog implements AutoCloseable {
     private final TokenStore store;
     private final AuditSettings settings;
     private final long epochLength;
-    private final long openedNanos;
+    private final LogRun run;
     private final Refusals refusals;
     private final LogGuard guard;
     private final CommitQueue queue = new CommitQueue(this::commit);
@@ -62,13 +58,6 @@ public final class AuditLog implements AutoCloseable {
     /** The end of the chain as last seen; right only while the store's head equals it. */
     private @Nullable ChainState cached;
 
-    /** Where this run's LOG_START went; it may have been undone with its transaction until it is confirmed. */
-    private long startSeq = -1;
-
-    /** The time of the last record that this run wrote or, before that, found. */
-    private long lastMillis;
-
-    private boolean startConfirmed;
     private boolean closed;
 
     private AuditLog(TokenStore store, AuditSettings settings, long epochLength, LongestHead longest) {
@@ -77,7 +66,7 @@ public final class AuditLog implements AutoCloseable {
         this.settings = settings;
         this.epochLength = epochLength;
         this.refusals = new Refusals(this, settings.nanos());
-        this.openedNanos = settings.nanos().getAsLong();
+        this.run = new LogRun(settings);
     }
 
     /**
@@ -275,7 +264,7 @@ public final class AuditLog implements AutoCloseable {
             throw AuditFaults.of(e);
         }
         synchronized (lock) {
-            startConfirmed = true;
+            run.confirmStart();
         }
         return firsts;
     }
@@ -288,21 +277,7 @@ public final class AuditLog implements AutoCloseable {
             admission.check(tx);
         }
         long epoch = state.key().epoch();
-        if (!startIsWritten(tx, state)) {
-            startSeq = state.count();
-            long before = timeOfLastRecord(tx, state);
-            state = add(tx, state, start(AuditAction.LOG_START));
-            lastMillis = before;
-        }
-        long setBack = lastMillis - settings.clock().millis();
-        if (setBack > CLOCK_TOLERANCE.toMillis()) {
-            state = add(
-                    tx,
-                    state,
-                    AuditEvent.of(AuditAction.CLOCK_SET)
-                            .detail("back-ms", setBack)
-                            .build());
-        }
+        state = run.addOwnRecords(tx, state, (end, event) -> add(tx, end, event));
         long first = state.count();
         for (AuditEvent event : events) {
             state = add(tx, state, event);
@@ -316,28 +291,8 @@ public final class AuditLog implements AutoCloseable {
         return first;
     }
 
-    /** 0 if another node wrote it, or if it is damaged, which is for the verifier to report. */
-    private long timeOfLastRecord(StoreReader tx, ChainState state) {
-        return tx.audit(state.count() - 1, 1).stream()
-                .findFirst()
-                .flatMap(AuditRecord::of)
-                .filter(record -> record.node().equals(settings.origin().node()))
-                .map(AuditRecord::wallMillis)
-                .orElse(0L);
-    }
-
     private ChainState add(StoreWriter tx, ChainState state, AuditEvent event) {
-        lastMillis = settings.clock().millis();
-        byte[] record = new AuditRecord(
-                        state.log(),
-                        state.count(),
-                        settings.origin().node(),
-                        settings.origin().boot(),
-                        lastMillis,
-                        settings.nanos().getAsLong() - openedNanos,
-                        event,
-                        state.last())
-                .encode();
+        byte[] record = run.record(state, event).encode();
         byte[] leaf = TreeHash.leaf(record);
         try {
             tx.appendAudit(new AuditRow(state.count(), record, state.key().mac(leaf)));
@@ -346,12 +301,6 @@ public final class AuditLog implements AutoCloseable {
         }
         cached = state.after(leaf, epochLength);
         return cached;
-    }
-
-    private AuditEvent start(AuditAction action) {
-        return AuditEvent.of(action)
-                .detail("program", settings.origin().program())
-                .build();
     }
 
     /** The end of the chain in the store, from memory if it is still there. */
@@ -372,24 +321,6 @@ public final class AuditLog implements AutoCloseable {
             cached = known;
         }
         return known;
-    }
-
-    private boolean startIsWritten(StoreReader tx, ChainState state) {
-        if (startConfirmed) {
-            return true;
-        }
-        if (startSeq < 0 || startSeq >= state.count()) {
-            return false;
-        }
-        try {
-            List<AuditRow> rows = tx.audit(startSeq, 1);
-            return !rows.isEmpty()
-                    && AuditRecord.parse(rows.get(0).record())
-                            .boot()
-                            .equals(settings.origin().boot());
-        } catch (CborException e) {
-            throw Fault.DEVICE_ERROR.because("record " + startSeq + " of the audit log is damaged", e);
-        }
     }
 
     private void create() {
@@ -427,14 +358,8 @@ public final class AuditLog implements AutoCloseable {
             }
         }
         synchronized (lock) {
-            startSeq = 0;
             empty.saveKey(tx, settings.key(), settings.random());
-            add(
-                            tx,
-                            empty,
-                            start(AuditAction.LOG_CREATE)
-                                    .with(Tally.BEGINS, settings.clock().millis()))
-                    .saveHead(tx);
+            add(tx, empty, run.creation()).saveHead(tx);
         }
     }
 

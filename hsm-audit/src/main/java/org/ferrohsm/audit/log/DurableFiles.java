@@ -3,35 +3,17 @@
 package org.ferrohsm.audit.log;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.platform.Durable;
-import org.ferrohsm.platform.PrivateFiles;
 
-/** Explains failed writes of evidence. Its first three methods remain for programs that call them; the platform layer does the work. */
+/** Explains failed writes of evidence. */
 public final class DurableFiles {
     private static final long LITTLE_SPACE = 1 << 16;
 
     private DurableFiles() {}
-
-    /** Flushes a file or folder to the disk, and the entry for it in its own folder. */
-    public static void sync(Path path) throws IOException {
-        Durable.sync(path);
-    }
-
-    /** Replaces a file atomically. A link in its place is replaced, never followed. */
-    public static void replace(Path file, byte[] content) throws IOException {
-        Durable.replace(file, content);
-    }
-
-    /** Creates a file that does not exist yet, for its owner alone. */
-    public static FileChannel create(Path file) throws IOException {
-        return PrivateFiles.create(file);
-    }
 
     /** Whether a file's disk is full. An IOException says so only in the system's language. Ask before removing a partial file. */
     public static boolean isDiskFull(Path file) {

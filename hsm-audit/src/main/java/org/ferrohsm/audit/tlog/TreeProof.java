@@ -31,16 +31,11 @@ public final class TreeProof {
     private TreeProof() {}
 
     /**
-     * That leaf {@code index} is in the tree of {@code size} leaves.
+     * That leaf {@code index}, which comes after the tree {@code known}, is in the tree of {@code size} leaves.
      *
-     * @param leaves the hashes of all its leaves, from the first on
+     * @param leaves the hashes of all leaves that follow {@code known}
      * @throws IllegalArgumentException if the tree has no such leaf, or there are too few leaves
      */
-    public static List<byte[]> inclusion(long index, long size, Iterator<byte[]> leaves) {
-        return inclusion(index, size, new Frontier(), leaves);
-    }
-
-    /** The same for a leaf after the tree {@code known}; {@code leaves} are those that follow that tree. */
     public static List<byte[]> inclusion(long index, long size, Frontier known, Iterator<byte[]> leaves) {
         if (index < known.size() || index >= size) {
             throw new IllegalArgumentException("no leaf " + index + " in a tree of " + size);

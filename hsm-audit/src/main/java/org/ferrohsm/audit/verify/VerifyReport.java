@@ -42,35 +42,6 @@ public record VerifyReport(
     /** Keeps the report of a huge log small. */
     public static final int MAX_LISTED = 100;
 
-    /** A report that says nothing about times. */
-    public VerifyReport(
-            @Nullable UUID log,
-            long first,
-            long count,
-            byte[] headHash,
-            @Nullable Long macsCheckedFrom,
-            long openLeases,
-            Comparison own,
-            List<Comparison> anchors,
-            List<ClockStep> clockSteps,
-            List<Finding> findings,
-            long unlisted) {
-        this(
-                log,
-                first,
-                count,
-                headHash,
-                macsCheckedFrom,
-                openLeases,
-                own,
-                anchors,
-                clockSteps,
-                findings,
-                unlisted,
-                null,
-                List.of());
-    }
-
     /**
      * Something that is wrong.
      *

@@ -14,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -138,7 +139,7 @@ class DisclosureTest {
 
     private String disclosure(Column... columns) {
         StringWriter file = new StringWriter();
-        Disclosure.write(log.reading(), day(1), day(3), Set.of(columns), file);
+        Disclosure.write(log.reading(), day(1), day(3), Set.of(columns), List.of(), file);
         return file.toString();
     }
 

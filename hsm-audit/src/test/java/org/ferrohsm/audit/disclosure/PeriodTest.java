@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.ferrohsm.audit.log.TalliedLog;
@@ -175,7 +176,7 @@ class PeriodTest {
 
     private static String file(TalliedLog of, Optional<Instant> since, Optional<Instant> until) {
         StringWriter file = new StringWriter();
-        Disclosure.write(of.reading(), since, until, Set.of(Column.WHAT), file);
+        Disclosure.write(of.reading(), since, until, Set.of(Column.WHAT), List.of(), file);
         return file.toString();
     }
 }

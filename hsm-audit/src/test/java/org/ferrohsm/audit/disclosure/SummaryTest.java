@@ -69,7 +69,7 @@ class SummaryTest {
         log.lease("release", 6);
         log.tally();
         auditor = new Auditor(log.keys());
-        days = new Summarizer(log.reading(), day(1), day(4), new SecureRandom());
+        days = new Summarizer(log.reading(), day(1), day(4), List.of(), new SecureRandom());
         honest = summary(days, List.of(APPROVED, PLAIN), Map.of(FAILED, 7L));
     }
 
@@ -97,7 +97,7 @@ class SummaryTest {
 
     @Test
     void uses_under_leases_and_keys_whose_tags_were_cut_qualify_a_total() {
-        Summarizer last = new Summarizer(log.reading(), day(5), Optional.empty(), new SecureRandom());
+        Summarizer last = new Summarizer(log.reading(), day(5), Optional.empty(), List.of(), new SecureRandom());
         assertEquals(
                 List.of(
                         "0 approved signatures with `release` keys",
@@ -206,7 +206,8 @@ class SummaryTest {
                 again.days(60);
                 again.tally();
                 StringWriter file = new StringWriter();
-                Disclosure.write(again.reading(), Optional.empty(), Optional.empty(), Set.of(Column.TAGS), file);
+                Disclosure.write(
+                        again.reading(), Optional.empty(), Optional.empty(), Set.of(Column.TAGS), List.of(), file);
                 Auditor other = new Auditor(first.keys());
                 other.disclosure(file.toString());
                 String later = again.anchor.substring(again.anchor.lastIndexOf("\nferrohsm/audit/"));

@@ -116,8 +116,8 @@ class NoteTest {
         NoteSigner signer = NoteSigner.generate(engines, "a", NoteAlgorithm.ED25519);
         Checkpoint head = new Checkpoint("a", 3, frontier.root());
         SignedNote note = new SignedNote(head.text(), List.of(signer.sign(head, 0)));
-        List<byte[]> hashes =
-                TreeProof.inclusion(1, 3, leaves.stream().map(TreeHash::leaf).iterator());
+        List<byte[]> hashes = TreeProof.inclusion(
+                1, 3, new Frontier(), leaves.stream().map(TreeHash::leaf).iterator());
         String text = new InclusionProof(leaves.get(1), 1, hashes, note).format();
         assertTrue(InclusionProof.parse(text).isRight());
         assertEquals(text, InclusionProof.parse(text).format());

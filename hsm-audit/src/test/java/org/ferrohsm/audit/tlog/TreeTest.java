@@ -85,7 +85,10 @@ class TreeTest {
             @ForAll @IntRange(min = 1, max = 200) int size, @ForAll @IntRange(max = 199) int any) {
         int index = any % size;
         List<byte[]> proof = TreeProof.inclusion(
-                index, size, IntStream.range(0, size).mapToObj(TreeTest::leaf).iterator());
+                index,
+                size,
+                new Frontier(),
+                IntStream.range(0, size).mapToObj(TreeTest::leaf).iterator());
         assertArrayEquals(root(0, size), TreeProof.root(leaf(index), index, size, proof));
         assertFalse(Arrays.equals(root(0, size), TreeProof.root(leaf(index + 1), index, size, proof)));
         if (size > 1) {
@@ -114,11 +117,17 @@ class TreeTest {
         assertThrows(
                 IllegalArgumentException.class,
                 () -> TreeProof.inclusion(
-                        3, 3, IntStream.range(0, 3).mapToObj(TreeTest::leaf).iterator()));
+                        3,
+                        3,
+                        new Frontier(),
+                        IntStream.range(0, 3).mapToObj(TreeTest::leaf).iterator()));
         assertThrows(
                 IllegalArgumentException.class,
                 () -> TreeProof.inclusion(
-                        0, 5, IntStream.range(0, 3).mapToObj(TreeTest::leaf).iterator()));
+                        0,
+                        5,
+                        new Frontier(),
+                        IntStream.range(0, 3).mapToObj(TreeTest::leaf).iterator()));
         assertThrows(
                 IllegalArgumentException.class,
                 () -> TreeProof.consistency(
@@ -136,7 +145,8 @@ class TreeTest {
         for (int first = 0; first < all.size(); first++) {
             for (int index = first; index < all.size(); index++) {
                 assertArrayEquals(
-                        TreeProof.inclusion(index, all.size(), all.iterator()).toArray(),
+                        TreeProof.inclusion(index, all.size(), new Frontier(), all.iterator())
+                                .toArray(),
                         TreeProof.inclusion(index, all.size(), known, all.listIterator(first))
                                 .toArray());
             }

@@ -33,16 +33,11 @@ public final class Anchors {
     }
 
     /**
-     * The anchors of a list of places, separated by spaces: {@code file:PATH}, {@code git:PATH}, {@code tsa:URL}, {@code
+     * The anchors of a list of places: {@code file:PATH}, {@code git:PATH}, {@code tsa:URL}, {@code
      * witness:URL#VKEY}, {@code s3:URL}.
      *
      * @throws HsmException ARGUMENTS_BAD with a sentence that says what is wrong
      */
-    public static List<Anchor> of(String places, AnchorSettings settings) {
-        return of(List.of(places.split("\\s+", -1)), settings);
-    }
-
-    /** The same for places that may contain spaces. */
     public static List<Anchor> of(List<String> places, AnchorSettings settings) {
         Anchors anchors = new Anchors(settings);
         Map<String, Anchor> all = new LinkedHashMap<>();
@@ -56,10 +51,6 @@ public final class Anchors {
     }
 
     /** Where the anchors of {@link #of} are, for those who read them. */
-    public static List<AnchorPlace> places(String places, String gitRemote) {
-        return places(List.of(places.split("\\s+", -1)), gitRemote);
-    }
-
     public static List<AnchorPlace> places(List<String> places, String gitRemote) {
         return places.stream()
                 .filter(place -> !place.isEmpty())

@@ -37,7 +37,7 @@ import org.ferrohsm.core.keyring.KeyKinds;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.text.Printable;
 import org.ferrohsm.core.text.SmallText;
-import org.ferrohsm.core.token.TokenAdmin;
+import org.ferrohsm.core.token.TokenLabels;
 import org.ferrohsm.platform.Accounts;
 
 /** Reads the file of {@code ferrohsm apply}. What is not in docs/spec/apply.md is refused with its line. */
@@ -126,7 +126,7 @@ public final class ApplyFile {
     }
 
     private DeclaredToken token(String label, JsonFields object, SourceLine line) {
-        line.check(() -> TokenAdmin.requireLabel(label));
+        line.check(() -> TokenLabels.requireLabel(label));
         if (label.isEmpty()
                 || !label.equals(label.strip())
                 || !label.equals(Printable.line(label))

@@ -4,12 +4,10 @@ package org.ferrohsm.core.boot;
 
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.UUID;
 import org.ferrohsm.core.backup.Progress;
 import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.core.backup.restore.ScratchFolder;
 import org.ferrohsm.core.backup.restore.Selection;
-import org.ferrohsm.core.backup.restore.Until;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.config.ConfigValues;
 import org.ferrohsm.core.seal.SealKeySource;
@@ -18,13 +16,7 @@ import org.ferrohsm.core.seal.SealKeySource;
 public final class BackupTrial {
     private BackupTrial() {}
 
-    /** Tries one chain, beside the store of {@code config}. It fails as {@link HsmRestore} would. */
-    public static HsmRestore.FromPlace run(HsmConfig config, Place place, UUID log, String chain, SealKeySource seals) {
-        Selection selection = new Selection(log + "/" + chain + "/", Until.END, false);
-        return run(place, selection, seals, config.stagingFolder(), (done, total) -> {});
-    }
-
-    /** Tries what is selected, in a new folder below {@code scratch}. */
+    /** Tries what is selected, in a new folder below {@code scratch}. It fails as {@link HsmRestore} would. */
     public static HsmRestore.FromPlace run(
             Place place, Selection selection, SealKeySource seals, Path scratch, Progress progress) {
         try (ScratchFolder folder = new ScratchFolder(scratch)) {

@@ -25,16 +25,12 @@ import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.config.ConfigValues;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.http.Proxies;
-import org.ferrohsm.core.http.Retries;
 import org.ferrohsm.core.profile.GcmIv;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.SealKeySource;
-import org.ferrohsm.core.seal.provider.AllowedSeals;
 import org.ferrohsm.core.seal.provider.AwsIdentity;
-import org.ferrohsm.core.seal.provider.RootPin;
 import org.ferrohsm.core.seal.provider.SealProviders;
-import org.ferrohsm.core.seal.provider.SealSettings;
 import org.ferrohsm.core.seal.provider.SecretsUnsealer;
 import org.ferrohsm.core.seal.provider.Unsealer;
 import org.ferrohsm.core.secret.SecretBytes;
@@ -150,18 +146,7 @@ public final class HsmConfig {
     /** Always the same instance, which keeps connections and remembers refused PINs. */
     public synchronized SealProviders seals() {
         if (seals == null) {
-            seals = new SealProviders(new SealSettings(
-                    uses(ConfigKey.SEAL_KEY_FILE) ? sealKeyFile() : null,
-                    isDropIn(),
-                    () -> path(ConfigKey.SEAL_FOLDER),
-                    value(ConfigKey.SEAL_CREDENTIALS_FOLDER),
-                    allowedSeals(),
-                    rootPin(),
-                    pinCost(),
-                    proxies(),
-                    values.environment(),
-                    new Retries(),
-                    Machine.clock()));
+            seals = new SealProviders(new SealConfig(values).settings(this));
         }
         return seals;
     }
@@ -191,22 +176,6 @@ public final class HsmConfig {
     /** Opens a store or a backup with the seals that need no people, or else {@linkplain #withSecrets with secrets}. */
     public SealKeySource unsealer() {
         return secrets == null ? new Unsealer(seals()) : new SecretsUnsealer(seals(), secrets, Machine.account());
-    }
-
-    private RootPin rootPin() {
-        String fingerprint = value(ConfigKey.SEAL_ROOT);
-        if (!fingerprint.matches("(\\p{XDigit}{64})?")) {
-            throw wrong(ConfigKey.SEAL_ROOT, "must have the 64 hexadecimal digits that `ferrohsm seal status` prints");
-        }
-        return new RootPin(fingerprint);
-    }
-
-    private AllowedSeals allowedSeals() {
-        try {
-            return new AllowedSeals(value(ConfigKey.SEAL_ALLOW));
-        } catch (HsmException e) {
-            throw wrong(ConfigKey.SEAL_ALLOW, "has an " + e.getMessage());
-        }
     }
 
     public Path auditKeyFolder() {
@@ -363,7 +332,6 @@ public final class HsmConfig {
         return values.daemonSockets();
     }
 
-    /** How outgoing requests reach their servers. */
     Path cosignerFolder() {
         return path(ConfigKey.COSIGNER_FOLDER);
     }
@@ -372,6 +340,7 @@ public final class HsmConfig {
         return Duration.ofSeconds(values.number(ConfigKey.COSIGNER_TIMEOUT));
     }
 
+    /** How outgoing requests reach their servers. */
     public Proxies proxies() {
         return values.proxies();
     }
@@ -392,7 +361,7 @@ public final class HsmConfig {
         sealKeyFile();
         auditKeyFolder();
         path(ConfigKey.DAEMON_SOCKET);
-        allowedSeals();
+        new SealConfig(values).allowedSeals();
         leaseTerms();
         engineJar();
     }

@@ -10,7 +10,6 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,14 +18,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
-import org.ferrohsm.core.admin.JobOrigin;
-import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.approval.Emergency;
 import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
-import org.ferrohsm.core.governance.approval.RequestWording;
 import org.ferrohsm.core.governance.approval.Subject;
 import org.ferrohsm.core.governance.approval.Vote;
 import org.ferrohsm.core.governance.approval.VoteCounter;
@@ -39,7 +35,6 @@ import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.Quorum;
 import org.ferrohsm.core.token.Identities;
 import org.ferrohsm.core.token.RemoteCall;
-import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.jspecify.annotations.Nullable;
@@ -157,22 +152,7 @@ final class RequestStore {
         RequestRecord record = RequestRecord.opened(request);
         ChangeRows.keepFiles(tx, state, request, governedAction.batch());
         put(tx, state, record);
-        AuditEvent.Builder event = about(governedAction.event(AuditAction.APPROVAL_REQUEST), record)
-                .detail("operation", subject.operation().toString())
-                .detail("requester", subject.requester())
-                .detail("quorum", terms.quorum().toString());
-        HsmObject key = governedAction.key();
-        if (key != null && !key.holdsSecret()) {
-            event.detail("class", Cko.name(key.objectClass()));
-        }
-        if (request.purpose() != null) {
-            event.detail("purpose", request.purpose());
-        }
-        RequestWording.origin(request).ifPresent(job -> {
-            event.detail("origin", job.full()).detail("job", job.summary());
-            job.get(JobOrigin.Part.URL).ifPresent(url -> event.detail("url", url));
-        });
-        events.add(event);
+        events.add(RequestAudit.opened(governedAction, record));
         return record;
     }
 
@@ -293,7 +273,7 @@ final class RequestStore {
         RemoteCall.refuseRepeat("spend an approval");
         RequestRecord next = approved.used();
         put(tx, state, next);
-        AuditEvent.Builder use = about(governedAction.event(AuditAction.APPROVAL_USE), next)
+        AuditEvent.Builder use = RequestAudit.about(governedAction.event(AuditAction.APPROVAL_USE), next)
                 .detail("approved-by", String.join(",", next.approvedBy()))
                 .detail("uses-left", next.usesLeft());
         events.add(use);
@@ -324,21 +304,7 @@ final class RequestStore {
             requireReviewed(tx, state);
         }
         put(tx, state, next);
-        AuditAction action = switch (vote.verdict()) {
-            case APPROVE -> AuditAction.APPROVAL_APPROVE;
-            case DENY -> AuditAction.APPROVAL_DENY;
-            case REVOKE -> AuditAction.APPROVAL_REVOKE;
-        };
-        AuditEvent.Builder event = about(AuditEvent.of(action).actor(approver.name()), next)
-                .detail("person", approver.person())
-                .detail("state", next.state().name().toLowerCase(Locale.ROOT));
-        if (approver.hasPasskey()) {
-            event.detail("signed-with", "passkey");
-            Objects.requireNonNull(vote.assertion()).noteSyncing(approver.key(), event);
-        }
-        if (!vote.comment().isEmpty()) {
-            event.detail("comment", vote.comment());
-        }
+        AuditEvent.Builder event = RequestAudit.voted(next, vote, approver);
         if (emergency) {
             event.detail(BREAK_GLASS, next.request().quorum().toString());
         }
@@ -358,23 +324,12 @@ final class RequestStore {
         put(tx, state, next);
         AuditAction action =
                 event == RequestState.Event.EXPIRY ? AuditAction.APPROVAL_EXPIRE : AuditAction.APPROVAL_SUPERSEDE;
-        events.add(about(AuditEvent.of(action), next).detail("reason", why));
+        events.add(RequestAudit.about(AuditEvent.of(action), next).detail("reason", why));
     }
 
     void expire(StoreWriter tx, GovernanceState state, RequestRecord record, List<AuditEvent.Builder> events) {
         String why = record.state() == RequestState.PENDING ? "it was not decided in time" : "it was not used in time";
         end(tx, state, record, RequestState.Event.EXPIRY, why, events);
-    }
-
-    private static AuditEvent.Builder about(AuditEvent.Builder event, RequestRecord record) {
-        Request request = record.request();
-        if (request.subject().object() != null && request.subject().objectVersion() != null) {
-            event.object(request.subject().object(), request.subject().objectVersion())
-                    .label(request.label());
-        }
-        return event.requestHash(request.subject().hash())
-                .approvalHash(request.digest())
-                .detail("request", request.id().toString());
     }
 
     /** The name of what is kept beside a request until it is over. */

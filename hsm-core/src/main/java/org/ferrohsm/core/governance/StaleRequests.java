@@ -18,6 +18,7 @@ import org.ferrohsm.core.governance.approval.RequestWording;
 import org.ferrohsm.core.governance.approval.Subject;
 import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
@@ -26,7 +27,18 @@ public record StaleRequests(Governance governance) {
     private static final String LAST_JOB = "job/";
 
     /** Why the requests for a key are void, unless they are for {@code revision} or a later one. */
-    public record KeyChanged(long revision, String why) {}
+    public record KeyChanged(long revision, String why) {
+        public static final KeyChanged DESTROYED = new KeyChanged(Long.MAX_VALUE, "the key was destroyed");
+
+        /** {@code rotates} says that the change has also added a version. */
+        public static KeyChanged of(long revision, KeyState before, KeyState after, boolean rotates) {
+            if (after == before) {
+                return new KeyChanged(revision, "the key has changed");
+            }
+            boolean isRotated = rotates && after == KeyState.RETIRED;
+            return new KeyChanged(revision, isRotated ? "the key was rotated" : "the key has changed: it is " + after);
+        }
+    }
 
     /** After a change to keys, which is committed already. An approval is bound to one revision of its key. */
     public void close(UUID token, Map<UUID, KeyChanged> keys) {

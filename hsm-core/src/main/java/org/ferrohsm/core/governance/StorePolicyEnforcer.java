@@ -144,17 +144,12 @@ public final class StorePolicyEnforcer {
     }
 
     /**
-     * Spends the approvals and records the action, all or nothing.
+     * Makes the change, spends the approvals and records the action, all or nothing.
      *
      * @param about adds to each record what was written
      * @return the number of the last record, which is the store's
      * @throws HsmException FUNCTION_REJECTED if an approval is not good any more
      */
-    public long record(Requester requester, UnaryOperator<AuditEvent.Builder> about) {
-        return record(requester, about, tx -> {});
-    }
-
-    /** Like {@link #record(Requester, UnaryOperator)}, with a change in that transaction. */
     public long record(Requester requester, UnaryOperator<AuditEvent.Builder> about, Consumer<StoreWriter> change) {
         useReserve();
         return governance.store().write(tx -> {

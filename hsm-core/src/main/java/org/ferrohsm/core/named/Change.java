@@ -103,12 +103,10 @@ public final class Change {
         return new Change(draft -> objects(draft, versions).forEach(key -> Moves.destroy(draft, draft.key, key)));
     }
 
-    /** Adds the key that {@code unwrapper} makes of the template, once that has been given its name. */
-    public static Change unwrap(Template template, Function<Template, KeyService.Unwrapped> unwrapper) {
-        return unwrap(template, unwrapper, key -> Optional.empty());
-    }
-
-    /** Like {@link #unwrap(Template, Function)}, with the public key whose template {@code publicKey} makes of the private one. */
+    /**
+     * Adds the key that {@code unwrapper} makes of the template, once that has been given its name, and the public key whose template
+     * {@code publicKey} makes of it.
+     */
     public static Change unwrap(
             Template template,
             Function<Template, KeyService.Unwrapped> unwrapper,

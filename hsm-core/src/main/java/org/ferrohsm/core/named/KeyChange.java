@@ -371,18 +371,12 @@ public final class KeyChange implements AutoCloseable {
         boolean rotates = inserted().stream().anyMatch(HsmObject::holdsSecret);
         updated.forEach((id, attributes) -> {
             HsmObject key = before(id);
-            KeyState state = state(key, attributes);
-            String why = state == state(key)
-                    ? "the key has changed"
-                    : rotates && state == KeyState.RETIRED
-                            ? "the key was rotated"
-                            : "the key has changed: it is " + state;
             Long revision = revisions.get(id);
             if (revision != null) {
-                keys.put(id, new KeyChanged(revision, why));
+                keys.put(id, KeyChanged.of(revision, state(key), state(key, attributes), rotates));
             }
         });
-        deleted.forEach(id -> keys.put(id, new KeyChanged(Long.MAX_VALUE, "the key was destroyed")));
+        deleted.forEach(id -> keys.put(id, KeyChanged.DESTROYED));
         try {
             new StaleRequests(named.governance()).close(access.token(), keys);
         } catch (HsmException e) {

@@ -141,11 +141,6 @@ public final class OpenPgpKey {
     }
 
     /** Whether it is this key, whenever that was created. */
-    public boolean is(KeyType type, byte[] publicKeyInfo) {
-        return type == type() && is(publicKeyInfo);
-    }
-
-    /** The same for a key of any type. */
     public boolean is(byte[] publicKeyInfo) {
         if (type() == KeyType.OTHER || publicKeyInfo.length == 0) {
             return false;

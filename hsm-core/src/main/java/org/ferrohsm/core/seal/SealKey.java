@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.seal;
 
-import java.nio.file.Path;
-import java.security.SecureRandom;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /**
@@ -15,16 +13,6 @@ import org.ferrohsm.core.secret.SecretBytes;
 public record SealKey(SecretBytes bytes, String origin) implements AutoCloseable {
     /** Length in bytes. */
     public static final int LENGTH = 32;
-
-    /** Reads the key from its file; see {@link SealKeyFile#load}. */
-    public static SealKey load(Path file) {
-        return new SealKeyFile(file).load();
-    }
-
-    /** Reads the key from its file, which is made on first use; see {@link SealKeyFile#loadOrCreate}. */
-    public static SealKey loadOrCreate(Path file, SecureRandom random) {
-        return new SealKeyFile(file).loadOrCreate(random);
-    }
 
     /** Wipes the key. */
     @Override

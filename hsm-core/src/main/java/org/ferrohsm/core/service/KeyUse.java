@@ -10,13 +10,6 @@ import org.ferrohsm.core.fault.HsmException;
 final class KeyUse {
     private KeyUse() {}
 
-    /** Computes and settles the lease: the result may leave. */
-    static <T> T used(Lease lease, Supplier<T> work) {
-        T result = computed(lease, work);
-        lease.used();
-        return result;
-    }
-
     /** Computes; the lease is still to be settled unless that fails. */
     static <T> T computed(Lease lease, Supplier<T> work) {
         try {

@@ -115,36 +115,6 @@ public record Group(
         }
     }
 
-    /** A file of version 1. */
-    public Group(
-            Kind kind,
-            String label,
-            String tags,
-            int threshold,
-            List<Card> members,
-            UUID token,
-            UUID object,
-            int epoch,
-            PublicKey publicKey,
-            byte[] previous,
-            List<Card> previousMembers,
-            UUID nonce) {
-        this(
-                kind,
-                label,
-                tags,
-                threshold,
-                members,
-                token,
-                object,
-                epoch,
-                publicKey,
-                previous,
-                previousMembers,
-                nonce,
-                Optional.empty());
-    }
-
     private static void checkMembers(List<Card> members, int threshold, UUID front) {
         require(
                 members.size() >= 2 && members.size() <= RsaSharing.MAX_MEMBERS,

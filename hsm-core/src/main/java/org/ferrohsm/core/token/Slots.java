@@ -198,7 +198,7 @@ public final class Slots {
         List<TokenDescription> tokens = labelled(reader);
         if (tokens.stream()
                 .noneMatch(token -> token.slot() == slot && token.label().equals(label))) {
-            TokenAdmin.requireDistinct(
+            TokenLabels.requireDistinct(
                     label,
                     tokens.stream()
                             .filter(token -> token.slot() != slot)

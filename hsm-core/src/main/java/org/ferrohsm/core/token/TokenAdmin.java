@@ -2,9 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.token;
 
-import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
-import java.util.Collection;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
@@ -20,7 +18,6 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.core.text.Spelling;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreWriter;
 
@@ -50,7 +47,6 @@ public final class TokenAdmin {
         void before(StoreWriter tx, TokenKeys keys);
     }
 
-    private static final int LABEL_BYTES = 32;
     private static final int KEY_BYTES = 32;
     /** Of which the names of users are made ({@link Holder#named}). */
     private static final String NAME_LETTERS = "abcdefghijklmnopqrstuvwxyz0123456789._-";
@@ -98,7 +94,7 @@ public final class TokenAdmin {
             Profile profile,
             Function<TokenDescription, Carrier> carriers,
             Function<TokenDescription, Erasure> erasures) {
-        requireLabel(label);
+        TokenLabels.requireLabel(label);
         Optional<TokenDescription> present = slots.token(slot);
         // The change checks this too, but approvers must not be asked for one that cannot be made.
         store.read(reader -> slots.requireDistinct(reader, slot, label));
@@ -144,7 +140,7 @@ public final class TokenAdmin {
      * @return whether this call has created it
      */
     public boolean createIfMissing(Actor actor, String label, Profile profile, SecretBytes soPin, SecretBytes userPin) {
-        requireLabel(label);
+        TokenLabels.requireLabel(label);
         requireRolePin(soPin);
         if (userPin.length() > 0) {
             requireRolePin(userPin);
@@ -186,27 +182,6 @@ public final class TokenAdmin {
                     tx, event(actor, token, Holder.USER, AuditAction.PIN_INIT).build());
         });
         return true;
-    }
-
-    /** Refuses a label that a token cannot have. */
-    public static void requireLabel(String label) {
-        if (label.getBytes(StandardCharsets.UTF_8).length > LABEL_BYTES) {
-            throw Fault.ARGUMENTS_BAD.because("a label can have at most " + LABEL_BYTES + " bytes");
-        }
-    }
-
-    /**
-     * Refuses a label that looks like that of another token, but is not the same. PKCS#11 allows equal labels, and whoever names
-     * such a token is told that there are several. With one that only looks equal, they would silently get the wrong token.
-     */
-    public static void requireDistinct(String label, Collection<String> others) {
-        for (String other : others) {
-            if (!other.equals(label) && Spelling.lookAlike(label, other)) {
-                throw Fault.ARGUMENTS_BAD.because("the label " + Spelling.spelledOut(label)
-                        + " looks like that of the token " + Spelling.spelledOut(other)
-                        + ", but is not the same: write it exactly so to mean that token, or choose another label");
-            }
-        }
     }
 
     private void reinitialise(

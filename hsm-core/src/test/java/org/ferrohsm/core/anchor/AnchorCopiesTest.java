@@ -145,7 +145,7 @@ class AnchorCopiesTest {
     }
 
     private static AnchorCopies configured(String places, String remote) {
-        return new AnchorCopies(Anchors.places(places, remote), Proxies.NONE);
+        return new AnchorCopies(Anchors.places(List.of(places.split("\\s+", -1)), remote), Proxies.NONE);
     }
 
     private VerifyReport verify(AnchorCopies copies, Path... given) {

@@ -4,6 +4,7 @@ package org.ferrohsm.core.anchor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,6 +22,8 @@ class AnchorLocationsTest {
     })
     void only_an_anchor_that_keeps_checkpoints_on_a_server_is_elsewhere(String place, String remote, int count) {
         assertEquals(
-                count, AnchorLocations.elsewhere(Anchors.places(place, remote)).size());
+                count,
+                AnchorLocations.elsewhere(Anchors.places(List.of(place.split("\\s+", -1)), remote))
+                        .size());
     }
 }

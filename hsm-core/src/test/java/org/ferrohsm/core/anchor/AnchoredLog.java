@@ -71,7 +71,7 @@ final class AnchoredLog implements AutoCloseable {
                 log,
                 auditSettings,
                 engines,
-                Stream.concat(Stream.of(others), Anchors.of(places, settings()).stream())
+                Stream.concat(Stream.of(others), Anchors.of(List.of(places.split("\\s+", -1)), settings()).stream())
                         .toList(),
                 spool,
                 whenAway);
@@ -85,7 +85,13 @@ final class AnchoredLog implements AutoCloseable {
     /** What another program on the same store has. */
     Anchoring again() {
         return new Anchoring(
-                store, log, auditSettings, engines, Anchors.of(places, settings()), 100, Anchoring.WhenAway.CONTINUE);
+                store,
+                log,
+                auditSettings,
+                engines,
+                Anchors.of(List.of(places.split("\\s+", -1)), settings()),
+                100,
+                Anchoring.WhenAway.CONTINUE);
     }
 
     /** What another node of the same store has. */

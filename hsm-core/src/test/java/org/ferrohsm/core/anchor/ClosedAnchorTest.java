@@ -74,7 +74,8 @@ class ClosedAnchorTest {
     }
 
     private AnchorCopies copies(String place, String remote) {
-        return new AnchorCopies(Anchors.places(place, remote), Proxies.NONE, folder.resolve("seen"));
+        return new AnchorCopies(
+                Anchors.places(List.of(place.split("\\s+", -1)), remote), Proxies.NONE, folder.resolve("seen"));
     }
 
     private VerifyReport verify(AnchoredLog log, AnchorCopies copies, List<Path> withArchives, Path... given) {

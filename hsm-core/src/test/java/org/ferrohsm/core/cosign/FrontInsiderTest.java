@@ -107,7 +107,8 @@ class FrontInsiderTest implements DishonestFront.Witness {
                 Group.PublicKey.unknown(),
                 new byte[0],
                 List.of(),
-                UUID.randomUUID());
+                UUID.randomUUID(),
+                Optional.empty());
         files.add(first);
         nodes.subList(0, 3).forEach(node -> agree(node, first, false, node.screen(first, false)));
         front.deal(first, Step.ACTIVATE);

@@ -97,7 +97,7 @@ class RootKeyTest {
     void another_seal_key_is_refused_by_name() {
         RootKey.open(store, seal, RANDOM).close();
         SealKeyFile other = new SealKeyFile(folder.resolve("other.key"));
-        SealKey.loadOrCreate(folder.resolve("other.key"), RANDOM).close();
+        new SealKeyFile(folder.resolve("other.key")).loadOrCreate(RANDOM).close();
         assertRefused(Fault.GENERAL_ERROR, other, other.location(), store.location());
     }
 

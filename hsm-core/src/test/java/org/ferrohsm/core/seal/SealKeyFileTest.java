@@ -39,9 +39,9 @@ class SealKeyFileTest {
     @Test
     void a_key_is_made_on_first_use_and_stays() {
         Path file = folder.resolve("seal.key");
-        try (SealKey made = SealKey.loadOrCreate(file, RANDOM);
-                SealKey again = SealKey.loadOrCreate(file, RANDOM);
-                SealKey loaded = SealKey.load(file)) {
+        try (SealKey made = new SealKeyFile(file).loadOrCreate(RANDOM);
+                SealKey again = new SealKeyFile(file).loadOrCreate(RANDOM);
+                SealKey loaded = new SealKeyFile(file).load()) {
             assertEquals(32, made.bytes().length());
             assertTrue(made.bytes().matches(again.bytes()));
             assertTrue(made.bytes().matches(loaded.bytes()));
@@ -51,7 +51,7 @@ class SealKeyFileTest {
     @Test
     void a_new_file_and_its_new_folders_belong_to_their_owner_alone() throws IOException {
         Path file = folder.resolve("a/b/seal.key");
-        SealKey.loadOrCreate(file, RANDOM).close();
+        new SealKeyFile(file).loadOrCreate(RANDOM).close();
         assertEquals("rw-------", mode(file));
         assertEquals("rwx------", mode(folder.resolve("a")));
         assertEquals("rwx------", mode(folder.resolve("a/b")));
@@ -59,7 +59,7 @@ class SealKeyFileTest {
 
     @Test
     void nothing_but_the_key_is_left_in_the_folder() throws IOException {
-        SealKey.loadOrCreate(folder.resolve("seal.key"), RANDOM).close();
+        new SealKeyFile(folder.resolve("seal.key")).loadOrCreate(RANDOM).close();
         try (Stream<Path> files = Files.list(folder)) {
             assertEquals(List.of(folder.resolve("seal.key")), files.toList());
         }
@@ -85,14 +85,14 @@ class SealKeyFileTest {
     void a_key_that_its_owner_alone_may_read_is_accepted(String mode) throws IOException {
         Path file = made();
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
-        SealKey.load(file).close();
+        new SealKeyFile(file).load().close();
     }
 
     @Test
     void a_folder_that_others_may_write_to_gets_no_key() throws IOException {
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
         Path file = folder.resolve("seal.key");
-        assertFault(Fault.GENERAL_ERROR, () -> SealKey.loadOrCreate(file, RANDOM), "chmod go-w " + folder);
+        assertFault(Fault.GENERAL_ERROR, () -> new SealKeyFile(file).loadOrCreate(RANDOM), "chmod go-w " + folder);
         assertFalse(Files.exists(file));
     }
 
@@ -116,14 +116,14 @@ class SealKeyFileTest {
     @Test
     void a_link_to_a_key_is_followed() throws IOException {
         Path link = Files.createSymbolicLink(folder.resolve("link"), made());
-        SealKey.load(link).close();
+        new SealKeyFile(link).load().close();
     }
 
     @Test
     void a_key_without_its_last_newline_is_accepted() throws IOException {
         Path file = made();
         write(file, Files.readString(file).strip());
-        SealKey.load(file).close();
+        new SealKeyFile(file).load().close();
     }
 
     @Test
@@ -140,7 +140,7 @@ class SealKeyFileTest {
         Path file = made();
         byte[] original = Files.readAllBytes(file);
         Files.writeString(file, "\ufeff\n" + Files.readString(file).strip() + " \r\n\r\n");
-        SealKey.load(file).close();
+        new SealKeyFile(file).load().close();
         assertArrayEquals(original, SealKeyText.format(SealKeyText.parse(Files.readAllBytes(file), file)));
     }
 
@@ -158,15 +158,15 @@ class SealKeyFileTest {
     void any_other_character_in_the_file_is_noticed() throws IOException {
         Path file = made();
         byte[] text = Files.readAllBytes(file);
-        try (SealKey before = SealKey.load(file)) {
+        try (SealKey before = new SealKeyFile(file).load()) {
             for (int i = 0; i < text.length - 1; i++) {
                 byte[] changed = text.clone();
                 changed[i] = (byte) (changed[i] == 'A' ? 'B' : 'A');
                 Files.write(file, changed);
-                assertFault(Fault.GENERAL_ERROR, () -> SealKey.load(file));
+                assertFault(Fault.GENERAL_ERROR, () -> new SealKeyFile(file).load());
             }
             Files.write(file, text);
-            try (SealKey after = SealKey.load(file)) {
+            try (SealKey after = new SealKeyFile(file).load()) {
                 assertTrue(before.bytes().matches(after.bytes()));
             }
         }
@@ -175,14 +175,14 @@ class SealKeyFileTest {
     @Test
     void an_unwritable_place_is_refused_with_what_to_do() {
         Path file = Path.of("/proc/none/seal.key");
-        assertFault(Fault.GENERAL_ERROR, () -> SealKey.loadOrCreate(file, RANDOM), "set seal.key.file");
+        assertFault(Fault.GENERAL_ERROR, () -> new SealKeyFile(file).loadOrCreate(RANDOM), "set seal.key.file");
     }
 
     @Test
     void the_format_of_the_file_is_the_one_of_version_1() throws IOException {
         Path file = made();
         write(file, "ferrohsm-seal-key-v1:AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh+jfGYD8DAP5Q==\n");
-        try (SealKey key = SealKey.load(file)) {
+        try (SealKey key = new SealKeyFile(file).load()) {
             key.bytes().use(bytes -> {
                 assertArrayEquals(
                         HexFormat.of().parseHex("000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f"),
@@ -220,14 +220,14 @@ class SealKeyFileTest {
     }
 
     static String hex(Path file) {
-        try (SealKey key = SealKey.loadOrCreate(file, RANDOM)) {
+        try (SealKey key = new SealKeyFile(file).loadOrCreate(RANDOM)) {
             return key.bytes().use(bytes -> HexFormat.of().formatHex(bytes));
         }
     }
 
     private Path made() {
         Path file = folder.resolve("seal.key");
-        SealKey.loadOrCreate(file, RANDOM).close();
+        new SealKeyFile(file).loadOrCreate(RANDOM).close();
         return file;
     }
 
@@ -240,6 +240,6 @@ class SealKeyFileTest {
     }
 
     private static void assertRefused(Path file, String part) {
-        assertFault(Fault.GENERAL_ERROR, () -> SealKey.load(file), part);
+        assertFault(Fault.GENERAL_ERROR, () -> new SealKeyFile(file).load(), part);
     }
 }

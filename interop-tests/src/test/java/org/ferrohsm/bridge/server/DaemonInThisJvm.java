@@ -29,6 +29,7 @@ public final class DaemonInThisJvm implements AutoCloseable {
         listener = UnixListener.bind(libc, host.config().daemon().socket());
         Connection.Surroundings around = Connection.Surroundings.of(
                 host,
+                ApplicationListener.NONE,
                 new Users(host.config().daemon(), uid -> uid, System::nanoTime),
                 new DebugLog(Map.of(), nowhere),
                 new ServerLog(Map.of(), nowhere),

@@ -16,10 +16,6 @@ public final class MontgomeryOpaqueKey extends OpaquePrivateKey implements XECKe
         this.curve = curve;
     }
 
-    public OctetCurve curve() {
-        return curve;
-    }
-
     @Override
     public AlgorithmParameterSpec getParams() {
         return curve.parameters();

@@ -6,18 +6,12 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import org.ferrohsm.core.secret.SecretBytes;
 
 /** PINs and passwords as the JCA has them. */
 public final class Pins {
     private Pins() {}
 
-    /** The UTF-8 of {@code characters}, which are wiped. */
-    static SecretBytes of(char[] characters) {
-        return SecretBytes.adopt(utf8(characters));
-    }
-
-    /** The same as bytes, for the caller to wipe. */
+    /** The UTF-8 of {@code characters}, which are wiped. The caller wipes the result. */
     public static byte[] utf8(char[] characters) {
         ByteBuffer encoded = StandardCharsets.UTF_8.encode(CharBuffer.wrap(characters));
         byte[] bytes = new byte[encoded.remaining()];

@@ -45,10 +45,6 @@ final class Connection implements Runnable, RemoteConnection.Carrier {
             DebugLog debug,
             ServerLog log,
             LongSupplier nanoTime) {
-        static Surroundings of(HsmHost host, Users users, DebugLog debug, ServerLog log, LongSupplier nanoTime) {
-            return of(host, ApplicationListener.NONE, users, debug, log, nanoTime);
-        }
-
         static Surroundings of(
                 HsmHost host,
                 ApplicationListener listener,

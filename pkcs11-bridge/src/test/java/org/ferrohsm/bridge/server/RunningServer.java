@@ -68,7 +68,12 @@ final class RunningServer implements AutoCloseable {
         listener = UnixListener.bind(libc, config.daemon().socket());
         Users users = new Users(config.daemon(), uid -> uid, nanoTime);
         around = Connection.Surroundings.of(
-                host, users, new DebugLog(environment, stream), new ServerLog(environment, stream), nanoTime);
+                host,
+                ApplicationListener.NONE,
+                users,
+                new DebugLog(environment, stream),
+                new ServerLog(environment, stream),
+                nanoTime);
         server = new Server(listener, new Accounts(libc), config.daemon(), around, () -> true, this::peer);
         thread = new Thread(server::run, "server");
         thread.start();

@@ -6,21 +6,17 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.UUID;
-import java.util.function.Consumer;
 import org.ferrohsm.core.backup.Change;
 import org.ferrohsm.store.api.AuditRow;
-import org.ferrohsm.store.api.IndexColumn;
-import org.ferrohsm.store.api.ObjectPosition;
+import org.ferrohsm.store.api.ForwardingReader;
 import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
 
 /** A transaction that remembers what it has changed. */
-final class NotingWriter implements StoreWriter {
+final class NotingWriter extends ForwardingReader implements StoreWriter {
     /** A transaction with more rows is followed by a full backup. */
     private static final int MOST_ROWS = 20_000;
 
@@ -35,6 +31,7 @@ final class NotingWriter implements StoreWriter {
     private final StoreWriter tx;
 
     NotingWriter(StoreWriter tx) {
+        super(tx);
         this.tx = tx;
     }
 
@@ -157,60 +154,5 @@ final class NotingWriter implements StoreWriter {
     @Override
     public void dropAudit(long before) {
         tx.dropAudit(before);
-    }
-
-    @Override
-    public Optional<byte[]> entry(UUID scope, String name) {
-        return tx.entry(scope, name);
-    }
-
-    @Override
-    public List<String> entryNames(UUID scope) {
-        return tx.entryNames(scope);
-    }
-
-    @Override
-    public List<TokenRow> tokens() {
-        return tx.tokens();
-    }
-
-    @Override
-    public Optional<TokenRow> token(UUID token) {
-        return tx.token(token);
-    }
-
-    @Override
-    public Optional<ObjectRow> object(UUID token, UUID object) {
-        return tx.object(token, object);
-    }
-
-    @Override
-    public OptionalLong objectVersion(UUID token, UUID object) {
-        return tx.objectVersion(token, object);
-    }
-
-    @Override
-    public List<ObjectPosition> findObjects(UUID token, Map<IndexColumn, byte[]> equals, long after, int limit) {
-        return tx.findObjects(token, equals, after, limit);
-    }
-
-    @Override
-    public void forEachObject(UUID token, Consumer<ObjectRow> visitor) {
-        tx.forEachObject(token, visitor);
-    }
-
-    @Override
-    public long countObjects(UUID token) {
-        return tx.countObjects(token);
-    }
-
-    @Override
-    public OptionalLong lastAudit() {
-        return tx.lastAudit();
-    }
-
-    @Override
-    public List<AuditRow> audit(long fromSeq, int limit) {
-        return tx.audit(fromSeq, limit);
     }
 }

@@ -131,27 +131,23 @@ public final class Difference {
     /** Which keys this step takes from KMIP clients. */
     private static List<String> losses(ChangeText change, Item item) {
         if (item.kind() == Kind.CLIENT && item.isStep()) {
-            return client(item.name(), item.before())
-                    .flatMap(before -> FetchRules.loss(before, client(item.name(), item.after())))
-                    .stream()
+            return FetchRules.loss(item.name(), fetchable(item.before()), fetchable(item.after())).stream()
                     .toList();
         }
         if (item.kind() != Kind.POLICY || !item.isStep()) {
             return List.of();
         }
-        List<Client> clients = change.items().stream()
+        Optional<PolicyDocument> before = item.before().map(Difference::policy);
+        PolicyDocument after = policy(item.after().orElseThrow());
+        return change.items().stream()
                 .filter(each -> each.kind() == Kind.CLIENT)
-                .flatMap(each -> client(each.name(), each.after()).stream())
+                .flatMap(each -> FetchRules.loss(before, after, each.name(), fetchable(each.after())).stream())
                 .toList();
-        return FetchRules.losses(
-                item.before().map(Difference::policy), policy(item.after().orElseThrow()), clients);
     }
 
-    /** As far as fetching is concerned; empty for a client that cannot fetch. */
-    private static Optional<Client> client(String name, Optional<Fields> fields) {
-        return fields.filter(each -> canFetch(fields))
-                .map(each -> new Client(
-                        name, List.of(), List.of(Right.KMIP, Right.FETCH), each.list("keys"), List.of(), List.of()));
+    /** The patterns of the keys that a client may fetch. */
+    private static List<String> fetchable(Optional<Fields> client) {
+        return canFetch(client) ? client.orElseThrow().list("keys") : List.of();
     }
 
     private static boolean canFetch(Optional<Fields> client) {

@@ -2,14 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.governance.ledger;
 
-import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import org.ferrohsm.store.api.ReserveUse;
+import org.ferrohsm.store.api.StoreLayer;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenStore;
@@ -19,11 +16,10 @@ import org.jspecify.annotations.Nullable;
  * The store as the token model sees it: what it says of a token has been compared with the log. Every service reads and writes through
  * it, so a new kind of entry needs no check of its own (ADR 79).
  */
-public final class CheckedStore implements TokenStore {
+public final class CheckedStore extends StoreLayer {
     private record Remembered(long revision, Confirmed confirmed) {}
 
     final Coverage coverage;
-    private final TokenStore raw;
     private final Map<UUID, Remembered> remembered = new ConcurrentHashMap<>();
 
     // Not static: a thread may be in a transaction of one store and read another.
@@ -31,7 +27,7 @@ public final class CheckedStore implements TokenStore {
     private final ThreadLocal<@Nullable CheckedReader> transaction = new ThreadLocal<>();
 
     public CheckedStore(TokenStore raw, Coverage coverage) {
-        this.raw = raw;
+        super(raw);
         this.coverage = coverage;
     }
 
@@ -87,80 +83,5 @@ public final class CheckedStore implements TokenStore {
             // After remove(), the next get() would allocate.
             transaction.set(null);
         }
-    }
-
-    @Override
-    public long revision() {
-        return raw.revision();
-    }
-
-    @Override
-    public long recentRevision() {
-        return raw.recentRevision();
-    }
-
-    @Override
-    public boolean isKnownUnchanged(long from, long to, String entry) {
-        return raw.isKnownUnchanged(from, to, entry);
-    }
-
-    @Override
-    public void beginCall() {
-        raw.beginCall();
-    }
-
-    @Override
-    public void endCall() {
-        raw.endCall();
-    }
-
-    @Override
-    public Optional<Path> bell() {
-        return raw.bell();
-    }
-
-    @Override
-    public ByteBuffer shared(String name, int size) {
-        return raw.shared(name, size);
-    }
-
-    @Override
-    public Map<String, Object> status() {
-        return raw.status();
-    }
-
-    @Override
-    public void discardOldRows() {
-        raw.discardOldRows();
-    }
-
-    @Override
-    public void keepReserve() {
-        raw.keepReserve();
-    }
-
-    @Override
-    public void useReserve(ReserveUse use) {
-        raw.useReserve(use);
-    }
-
-    @Override
-    public void reclaimSpace() {
-        raw.reclaimSpace();
-    }
-
-    @Override
-    public Optional<String> remnants() {
-        return raw.remnants();
-    }
-
-    @Override
-    public String location() {
-        return raw.location();
-    }
-
-    @Override
-    public void close() {
-        raw.close();
     }
 }

@@ -66,29 +66,42 @@ public final class FetchRules {
      */
     public static List<String> losses(Optional<PolicyDocument> before, PolicyDocument after, List<Client> clients) {
         return clients.stream()
-                .filter(FetchRules::canFetch)
-                .flatMap(client -> examples(after, client)
-                        .filter(key ->
-                                before.flatMap(old -> denial(old, client, key)).isEmpty())
-                        .flatMap(key -> denial(after, client, key)
-                                .map(reason -> "the client " + client.name() + " can then no longer fetch its "
-                                        + (key.tags().isEmpty() ? "" : "tagged ") + "keys " + key.label() + " ("
-                                        + reason + ")")
-                                .stream())
-                        .limit(1))
+                .flatMap(client -> loss(before, after, client.name(), fetchable(client)).stream())
                 .toList();
+    }
+
+    /** What a new policy takes from one client, which may fetch the keys that match {@code patterns}. */
+    public static Optional<String> loss(
+            Optional<PolicyDocument> before, PolicyDocument after, String client, List<String> patterns) {
+        return examples(after, patterns)
+                .filter(key -> before.flatMap(old -> denial(old, client, key)).isEmpty())
+                .flatMap(key -> denial(after, client, key)
+                        .map(reason -> "the client " + client + " can then no longer fetch its "
+                                + (key.tags().isEmpty() ? "" : "tagged ") + "keys " + key.label() + " (" + reason + ")")
+                        .stream())
+                .findFirst();
     }
 
     /** What a client loses by its own change, or by its removal if {@code after} is empty. */
     public static Optional<String> loss(Client before, Optional<Client> after) {
-        List<String> kept = after.filter(FetchRules::canFetch).map(Client::keys).orElse(List.of());
-        List<String> lost = before.keys().stream()
-                .filter(pattern -> !Glob.matchesAny(kept, pattern))
+        return loss(
+                before.name(),
+                fetchable(before),
+                after.map(FetchRules::fetchable).orElse(List.of()));
+    }
+
+    /** What a client loses if the patterns of the keys that it may fetch change. */
+    public static Optional<String> loss(String client, List<String> before, List<String> after) {
+        List<String> lost = before.stream()
+                .filter(pattern -> !Glob.matchesAny(after, pattern))
                 .toList();
-        return canFetch(before) && !lost.isEmpty()
-                ? Optional.of(
-                        "the client " + before.name() + " can then no longer fetch its keys " + String.join(", ", lost))
-                : Optional.empty();
+        return lost.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the client " + client + " can then no longer fetch its keys " + String.join(", ", lost));
+    }
+
+    private static List<String> fetchable(Client client) {
+        return canFetch(client) ? client.keys() : List.of();
     }
 
     public static boolean canFetch(Client client) {
@@ -96,15 +109,15 @@ public final class FetchRules {
     }
 
     /** At a fixed moment, so that every approver reads the same. */
-    private static Optional<String> denial(PolicyDocument policy, Client client, KeyFacts key) {
-        return denial(policy, client.name(), key, USES_OF_HELD_KEYS::contains, Instant.EPOCH);
+    private static Optional<String> denial(PolicyDocument policy, String client, KeyFacts key) {
+        return denial(policy, client, key, USES_OF_HELD_KEYS::contains, Instant.EPOCH);
     }
 
     /** A pattern stands for the labels that it matches, since it matches itself. */
-    private static Stream<KeyFacts> examples(PolicyDocument policy, Client client) {
+    private static Stream<KeyFacts> examples(PolicyDocument policy, List<String> patterns) {
         List<String> labels = Stream.concat(
-                        client.keys().stream(), policy.rules().stream().flatMap(rule -> rule.labels().stream()))
-                .filter(label -> Glob.matchesAny(client.keys(), label))
+                        patterns.stream(), policy.rules().stream().flatMap(rule -> rule.labels().stream()))
+                .filter(label -> Glob.matchesAny(patterns, label))
                 .distinct()
                 .toList();
         return Stream.concat(Stream.of(Set.<String>of()), policy.tags().stream().map(Set::of))

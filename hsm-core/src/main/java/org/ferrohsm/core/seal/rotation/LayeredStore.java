@@ -2,10 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.seal.rotation;
 
-import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -14,9 +11,9 @@ import org.ferrohsm.core.seal.RootEntry;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootKeys;
 import org.ferrohsm.core.seal.SealKeySource;
-import org.ferrohsm.store.api.ReserveUse;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreException;
+import org.ferrohsm.store.api.StoreLayer;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenStore;
@@ -26,8 +23,7 @@ import org.jspecify.annotations.Nullable;
  * A store whose rows get an outer envelope under the current root key. Its users see the same rows before, during and after a
  * rotation, and keep using {@link #innerKey}.
  */
-public final class LayeredStore implements TokenStore {
-    private final TokenStore raw;
+public final class LayeredStore extends StoreLayer {
     private final KnownKeys known;
     private final SecureRandom random;
     private final LongestHead longest = new LongestHead();
@@ -43,7 +39,7 @@ public final class LayeredStore implements TokenStore {
      * @param seals where the new root key comes from after another process has rotated it
      */
     public LayeredStore(TokenStore raw, RootKeys keys, SealKeySource seals, LongSupplier nanos, SecureRandom random) {
-        this.raw = raw;
+        super(raw);
         this.known = new KnownKeys(keys, raw.location(), seals, nanos);
         this.random = random;
     }
@@ -190,76 +186,6 @@ public final class LayeredStore implements TokenStore {
             // After remove(), the next get() would allocate.
             transaction.set(null);
         }
-    }
-
-    @Override
-    public long revision() {
-        return raw.revision();
-    }
-
-    @Override
-    public long recentRevision() {
-        return raw.recentRevision();
-    }
-
-    @Override
-    public boolean isKnownUnchanged(long from, long to, String entry) {
-        return raw.isKnownUnchanged(from, to, entry);
-    }
-
-    @Override
-    public void beginCall() {
-        raw.beginCall();
-    }
-
-    @Override
-    public void endCall() {
-        raw.endCall();
-    }
-
-    @Override
-    public Optional<Path> bell() {
-        return raw.bell();
-    }
-
-    @Override
-    public ByteBuffer shared(String name, int size) {
-        return raw.shared(name, size);
-    }
-
-    @Override
-    public Map<String, Object> status() {
-        return raw.status();
-    }
-
-    @Override
-    public void discardOldRows() {
-        raw.discardOldRows();
-    }
-
-    @Override
-    public void keepReserve() {
-        raw.keepReserve();
-    }
-
-    @Override
-    public void useReserve(ReserveUse use) {
-        raw.useReserve(use);
-    }
-
-    @Override
-    public void reclaimSpace() {
-        raw.reclaimSpace();
-    }
-
-    @Override
-    public Optional<String> remnants() {
-        return raw.remnants();
-    }
-
-    @Override
-    public String location() {
-        return raw.location();
     }
 
     @Override
