@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 import asyncio
 import copy
+import hashlib
 import io
 import os
 from datetime import datetime, timedelta, timezone
@@ -75,6 +76,15 @@ def test_secp256k1_and_ml_dsa_sign(hsm, label):
     key = hsm.create_key(label + "-pq", "ml-dsa:65")
     for message in b"hello", bytes(100_000):
         key.public_key().verify(key.sign(message), message)
+
+
+def test_ml_dsa_signs_an_external_mu_and_a_large_set(hsm, label, tmp_path):
+    key, message = hsm.create_key(label, "ml-dsa:44"), bytes(3 << 20)
+    public = key.public_key()
+    mu = hashlib.shake_256(hashlib.shake_256(public.public_bytes_raw()).digest(64) + bytes(2) + message).digest(64)
+    public.verify(key.sign_mu(mu), message)
+    (tmp_path / "large").write_bytes(message)
+    public.verify(key.sign_files({"image": tmp_path / "large"})["image"], message)
 
 
 def test_both_sides_get_the_same_secret(hsm, label):

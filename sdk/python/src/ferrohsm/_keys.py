@@ -107,8 +107,8 @@ class _PrivateKey(Key):
                    pss: bool = False) -> dict[str, bytes]:
         """Signs up to 1,000 files with one approval, or none of them, and returns the content of each one's signature file.
 
-        `files` has the path for each name that approvers see. Files for bare EC and RSA signatures are hashed here. The others
-        are sent whole, and can have 2 MiB together.
+        `files` has the path for each name that approvers see. Files for bare EC and RSA signatures are hashed here, and so are
+        those for ML-DSA if they have more than 2 MiB together. The others are sent whole, and are limited to that.
         """
         return self._run(file_sets.sign(self._session, self._pinned, file_sets.describe(self._pinned, files, format, hash, pss)))
 
@@ -281,9 +281,9 @@ class MLDSAKey(_PrivateKey):
         """Signs the data, all of which is sent to the service. The context must be empty."""
         return self._run(uses.sign(self._session, self._pinned, data, context))
 
-    def sign_mu(self, mu: Buffer) -> NoReturn:
-        """Raises `InvalidArgument`."""
-        raise InvalidArgument("FerroHSM needs the message, and cannot sign an external mu")
+    def sign_mu(self, mu: Buffer) -> bytes:
+        """Signs the 64 bytes of an external mu, which stands for a message of any size."""
+        return self._run(uses.sign_mu(self._session, self._pinned, mu))
 
 
 class MLKEMKey(_PrivateKey):

@@ -104,6 +104,10 @@ def sign(session: Session, key: Pinned, data: Buffer, *parameters: object) -> Fl
     return _field((yield from _message(session, key, "sign", data, algorithms.signature(key.info.type, *parameters))), "signature")
 
 
+def sign_mu(session: Session, key: Pinned, mu: Buffer) -> Flow[bytes]:
+    return _field((yield from session.call("POST", key.path("sign"), {"mu": encode(as_bytes(mu, "mu")), **key.pin})), "signature")
+
+
 def verify(session: Session, key: Pinned, signature: Buffer, data: Buffer, *parameters: object) -> Flow[None]:
     if key.public:
         key.public.verify(signature, data, *parameters)
