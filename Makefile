@@ -96,9 +96,12 @@ windows-packages: dist
 	@.ci/provision.sh cross
 	@scripts/cross/build.sh dist zip msi
 
-.PHONY: release
-release: deb cross-packages  ## makes target/release: all packages, SBOMs, checksums; SIGNING_KEY, a key in a token, signs them
-	@.ci/provision.sh release
+# The first build needs cargo already, or it leaves out the post-quantum engine.
+.PHONY: release release-deps
+release-deps:
+	@.ci/provision.sh cross release
+
+release: release-deps deb cross-packages  ## makes target/release: all packages, SBOMs, checksums; SIGNING_KEY, a key in a token, signs them
 	@scripts/release.sh "$(CURDIR)/dist" "$(CURDIR)/target/release"
 
 # What runs afterwards is somebody's project, which has nothing but that repository.
