@@ -28,6 +28,7 @@ import org.ferrohsm.cli.remote.Answer;
 import org.ferrohsm.cli.remote.AuthenticatedClient;
 import org.ferrohsm.cli.remote.Call;
 import org.ferrohsm.core.admin.KeyType;
+import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.sandbox.Limits;
 import org.jspecify.annotations.Nullable;
 
@@ -78,8 +79,22 @@ record RemoteSigner(
         try (RemoteApprovals approvals = new RemoteApprovals(invocation, client)) {
             Supplier<Answer> answer = input.whole
                     .flatMap(data -> approvals.askUnlessTooLong(withPurpose(call(method, version, data), file)))
-                    .orElseGet(() -> approvals.ask(byMu));
+                    .orElseGet(() -> askByMu(approvals, byMu));
             return verified(await(answer, version), signature -> MlDsaCheck.verifies(input.mu, served, signature));
+        }
+    }
+
+    /** The user has not chosen the mechanism, so a refusal of it needs an explanation. */
+    private static Supplier<Answer> askByMu(RemoteApprovals approvals, Call call) {
+        try {
+            return approvals.ask(call);
+        } catch (CliException e) {
+            throw String.valueOf(e.getMessage()).contains(Ckm.name(Ckm.CKM_ML_DSA_EXTERNAL_MU))
+                    ? new CliException(
+                            e.exit(),
+                            e.getMessage() + ". The command sent an external mu, because the file is too long for one"
+                                    + " call. With --files, it sends up to 2 MiB whole")
+                    : e;
         }
     }
 

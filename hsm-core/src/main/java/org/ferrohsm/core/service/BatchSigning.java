@@ -5,16 +5,20 @@ package org.ferrohsm.core.service;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.ferrohsm.audit.log.Lease;
+import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.call.Output;
+import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.Batch;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.GovernedUse;
+import org.ferrohsm.core.governance.content.SignedInput;
 import org.ferrohsm.core.governance.policy.SignedFormat;
 import org.ferrohsm.core.operation.SignOperation;
 import org.ferrohsm.core.session.Session;
@@ -28,6 +32,9 @@ public record BatchSigning(Gate gate, SharedSigning signing, Governance governan
     public List<byte[]> sign(
             Session session, long handle, MechanismCall call, SignedFormat format, List<byte[]> inputs, Batch batch) {
         HsmObject key = key(session, handle, call);
+        if (format == SignedFormat.BARE) {
+            inputs.forEach(input -> requireFormatOf(session, key, call, input));
+        }
         List<byte[]> signatures = new ArrayList<>();
         for (byte[] input : inputs) {
             Lease lease = gate.admitFramed(session, key, call, format, Admission.USUAL);
@@ -81,6 +88,17 @@ public record BatchSigning(Gate gate, SharedSigning signing, Governance governan
         T result = work.apply((key, input) -> sign(session, key, calls.apply(key), input, part));
         use.used(tx -> effect.apply(tx, result));
         return result;
+    }
+
+    /** Ed25519 and ML-DSA sign a file as it is, so a file that is an unsigned certificate would be issued. */
+    private void requireFormatOf(Session session, HsmObject key, MechanismCall call, byte[] input) {
+        SignedInput signed = new SignedInput(key, call, null);
+        signed.add(input);
+        Set<SignedFormat> formats = signed.formats();
+        if (!formats.contains(SignedFormat.BARE)) {
+            PolicyEnforcer.Use use = new PolicyEnforcer.Use(AuditAction.SIGN, key, null, call, Cka.CKA_SIGN);
+            gate.formats().require(session, use, () -> formats);
+        }
     }
 
     private HsmObject key(Session session, long handle, MechanismCall call) {

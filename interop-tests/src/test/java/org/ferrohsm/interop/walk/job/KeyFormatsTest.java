@@ -46,9 +46,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KeyFormatsTest {
     private static final String RULES = """
             , {"name": "ca", "keys": {"labels": ["key-root", "free-ca", "free-ml-ca"]}, "operations": ["sign"], "formats": ["x509"]},
-            {"name": "bare", "keys": {"labels": ["key-rsa", "key-ml", "free-bare", "*-ml-bare"]}, "operations": ["sign"], "formats": ["bare"]},
+            {"name": "bare", "keys": {"labels": ["key-rsa", "key-ml", "free-bare", "*-*-bare"]}, "operations": ["sign"], "formats": ["bare"]},
             {"name": "both", "keys": {"labels": ["key-pgp-ed"]}, "operations": ["sign"], "formats": ["bare", "openpgp"]},
-            {"name": "pure", "keys": {"labels": ["free-ml-pure"]}, "operations": ["sign"], "mechanisms": ["CKM_ML_DSA"]},
+            {"name": "pure", "keys": {"labels": ["*-ml-pure"]}, "operations": ["sign"], "mechanisms": ["CKM_ML_DSA"]},
             {"name": "mu", "keys": {"labels": ["named-ml-bare"]}, "operations": ["sign"], "mechanisms": ["CKM_ML_DSA_EXTERNAL_MU"],
              "total": 5},
             {"name": "raw", "keys": {"labels": ["free-rsa"]}, "operations": ["sign"], "formats": ["openpgp"]}
@@ -150,6 +150,31 @@ class KeyFormatsTest {
             assertEquals(Optional.empty(), project.pending(), route.name());
         }
         refused(project.web.post("keys/" + label + "/sign", "{'mu': '" + Web.base64(new byte[64]) + "'}"), cause);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ml-dsa:44, set-ml-bare", "ed25519, set-ed-bare"})
+    void a_set_is_no_way_to_a_certificate_from_a_key_for_bare_signatures(String type, String label) {
+        node.asUser("key generate --type {} --label {}", type, label).succeeded();
+        Path certificate = node.file(label + ".crt");
+        node.asUser(
+                "cert sign key-root --public-key {} --subject CN=web --out {}", node.file("key-ed.pem"), certificate);
+
+        refused(
+                node.asUser("key sign {} --files {} {}", label, file, certificate + ".unsigned"),
+                "For X.509 certificates and revocation lists, use another key");
+        node.asUser("key sign {} --files {}", label, node.write(label, new byte[] {0x30}))
+                .succeeded();
+    }
+
+    @Test
+    void the_command_says_why_it_sent_a_mu_that_is_refused_and_its_advice_works() {
+        generateMlDsa("key-ml-pure");
+        Path longer = node.write("job/longer", new byte[100_000]);
+        String sign = "key sign key-ml-pure --server " + project.web.url();
+
+        refused(node.run(sign + " --in {} --out {}", longer, node.file("longer.sig")), "With --files, it sends");
+        project.approved(() -> node.run(sign + " --files {}", longer)).succeeded();
     }
 
     @Test
