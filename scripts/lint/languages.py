@@ -32,7 +32,7 @@ SUFFIXES = {
     Language.BUILD: "java mk inc def map spec wxs in",
     Language.TERRAFORM: "tf hcl",
     Language.DATA: "md txt csv tsv json jsonl xml toml properties conf config example mod sum svg png pem gz"
-    " service socket lintian-overrides",
+    " service socket timer lintian-overrides",
 }
 INTERPRETERS = {"python3": Language.PYTHON, "sh": Language.SHELL, "bash": Language.SHELL, "node": Language.JAVASCRIPT}
 NAMES = {
