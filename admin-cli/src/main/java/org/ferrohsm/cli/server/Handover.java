@@ -74,6 +74,11 @@ record Handover(ServerSystem system, HsmConfig config, InitState state) {
                 throw Questions.wrong(
                         "the recovery shares are in " + folder() + ": leave out --out until that is taken");
             }
+            if (state.has(Item.HANDOVER) && !Disk.files(folder()).isEmpty()) {
+                throw Questions.wrong(
+                        folder()
+                                + " has secrets that would stay on this machine: delete it, or leave out --out until it is taken");
+            }
             if (!Disk.isUnused(folder) || !Files.isDirectory(folder.resolveSibling(""))) {
                 throw Questions.wrong(
                         "--out must name an empty folder, or a new one in a folder that exists, not " + folder);

@@ -35,6 +35,7 @@ record MachineSetup(ServerSystem system, InitState state, Intent intent) {
 
     /** The configuration comes last: until it is there, a repeated run needs the answers again. */
     List<Step> files() {
+        unitSettings().writtenElsewhere().forEach(system.layout()::requireVisible);
         Units units = new Units(system);
         List<String> known = state.has(Item.CONFIGURED)
                 ? Stream.of(ConfigKey.BACKUP_TO, ConfigKey.AUDIT_ANCHORS)

@@ -185,7 +185,13 @@ record SettingsChoice(ServerSystem system, ServerOptions options, Interview inte
                 remotes.add(rest);
                 anchors.add("git:" + system.layout().anchor());
             } else if (anchor.matches("(git|file):/[^/].*")) {
-                system.layout().requireVisible(Path.of(rest));
+                Path path = system.layout().requireVisible(Path.of(rest));
+                if (anchor.startsWith("git:")
+                        && !path.equals(system.layout().anchor())
+                        && Files.notExists(path.resolve(".git"))) {
+                    throw wrong(path + " is no working tree of git: name the repository on its server, like"
+                            + " git:git@HOST:anchor.git");
+                }
                 anchors.add(anchor);
             } else if (anchor.matches("(s3|tsa):https?://.+|witness:https?://.+#.+")) {
                 anchors.add(anchor);

@@ -37,8 +37,7 @@ record UnitSettings(Layout layout, HsmConfig config, Wanted wanted, String sealT
             lines.add("LoadCredentialEncrypted=" + SealSecrets.CREDENTIAL + ":" + layout.credential());
         }
         // With the minus sign, the daemon also starts while a disk is missing.
-        folders().stream()
-                .filter(folder -> !folder.startsWith(layout.home()))
+        writtenElsewhere().stream()
                 .map(folder -> WRITABLE + "-" + mountPoint(folder).toString().replace("%", "%%"))
                 .distinct()
                 .forEach(lines::add);
@@ -107,8 +106,8 @@ record UnitSettings(Layout layout, HsmConfig config, Wanted wanted, String sealT
                         .isEmpty();
     }
 
-    /** The files and folders that the daemon writes. */
-    private List<Path> folders() {
+    /** The files and folders that the daemon writes outside its home. */
+    List<Path> writtenElsewhere() {
         List<Path> folders = new ArrayList<>(PlaceSetup.folders(config));
         for (AuditOperations.AnchorPlace anchor : config.anchorPlaces()) {
             Stream.of(anchor.path(), anchor.remote().replaceFirst("^file://", ""))
@@ -118,7 +117,9 @@ record UnitSettings(Layout layout, HsmConfig config, Wanted wanted, String sealT
         config.storeFile().ifPresent(folders::add);
         Stream.of(ConfigKey.AUDIT_ANCHOR_FOLDER, ConfigKey.AUDIT_KEY_FOLDER, ConfigKey.NODE_FOLDER)
                 .forEach(key -> folders.add(config.values().path(key)));
-        return folders;
+        return folders.stream()
+                .filter(folder -> !folder.startsWith(layout.home()))
+                .toList();
     }
 
     /** A guess that does not depend on what is mounted now: /mnt/backup for /mnt/backup/hsm, but never /mnt or /var. */

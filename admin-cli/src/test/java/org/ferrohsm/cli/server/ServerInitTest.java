@@ -137,6 +137,19 @@ class ServerInitTest {
     }
 
     @Test
+    void a_handover_that_is_not_taken_is_not_left_behind_for_another() {
+        init();
+        machine.init("--taken");
+        machine.init("--set", "serve.rate=7", "--yes");
+        Path other = folder.resolve("other");
+
+        assertRefused("would stay on this machine", () -> machine.init("--out", other.toString(), "--yes"));
+        Disk.delete(handover);
+        assertEquals(0, machine.init("--out", other.toString(), "--yes"));
+        assertTrue(Files.exists(other.resolve("safe")));
+    }
+
+    @Test
     void a_run_that_is_killed_at_any_change_is_finished_by_the_next_with_the_same_secrets() throws IOException {
         for (int changes = 0; ; changes++) {
             use(folder.resolve("machine" + changes));
@@ -290,6 +303,8 @@ class ServerInitTest {
                                 layout.root().resolve("mnt/absent/hsm").toString())),
                 Map.entry("has other files", List.of("--backup-to", used.toString())),
                 Map.entry("cannot have a password", List.of("--anchor", "git:https://ann:secret@127.0.0.1/anchor")),
+                Map.entry("no working tree", List.of("--anchor", "git:" + used)),
+                Map.entry("have no space", List.of("--set", "audit.key.folder=" + used + " /etc/keys")),
                 Map.entry("--s3-key is missing", List.of("--anchor", "s3:https://127.0.0.1/log/hsm")),
                 Map.entry("line breaks", List.of("--set", "node=a\ndaemon.officers = eve")),
                 Map.entry("must name an empty folder", List.of("--out", used.toString())),
