@@ -248,6 +248,8 @@ class NetworkClientIT {
     Stream<DynamicTest> c_and_java_take_the_same_forms_of_the_file_and_its_ca()
             throws IOException, GeneralSecurityException {
         edit("(nodes = [^,]*),.*", "$1");
+        // A DER file holds one certificate, so only the CA's stays.
+        edit("(?s)-----BEGIN.*?-----END CERTIFICATE-----\\s*", "");
         RemoteFile written = RemoteFile.read(file);
         return RemoteFileForms.of(Files.readString(file)).stream()
                 .map(form -> dynamicTest(form.name(), () -> {
