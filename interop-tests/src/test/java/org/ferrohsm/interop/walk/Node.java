@@ -40,6 +40,7 @@ import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.governance.approval.Vote;
 import org.ferrohsm.core.governance.people.ApproverKey;
+import org.ferrohsm.store.api.StoreLayer;
 import org.ferrohsm.store.api.TokenStore;
 import org.jspecify.annotations.Nullable;
 
@@ -135,19 +136,19 @@ public final class Node implements AutoCloseable {
             return unopened.newInstance(config(), (Consumer<String>) line -> {}, (LongSupplier) System::nanoTime);
         });
         HsmRuntime runtime = HsmRuntime.open(config(), clock, nanos);
-        replace(runtime.store(), "raw", raw -> between.apply((TokenStore) raw));
-        replace(host, "runtime", none -> runtime);
+        replace(StoreLayer.class, runtime.store(), "raw", raw -> between.apply((TokenStore) raw));
+        replace(HsmHost.class, host, "runtime", none -> runtime);
         serve(host);
     }
 
     /** No setting leads to another clock or to a store that fails, and the product should not have one. */
-    private static void replace(Object owner, String name, UnaryOperator<Object> change) {
+    private static void replace(Class<?> type, Object owner, String name, UnaryOperator<Object> change) {
         try {
-            Field field = owner.getClass().getDeclaredField(name);
+            Field field = type.getDeclaredField(name);
             field.setAccessible(true);
             field.set(owner, change.apply(field.get(owner)));
         } catch (ReflectiveOperationException e) {
-            throw new LinkageError(owner.getClass() + " has no field " + name, e);
+            throw new LinkageError(type + " has no field " + name, e);
         }
     }
 
@@ -158,8 +159,8 @@ public final class Node implements AutoCloseable {
     /** Has the running daemon take itself for the machine's, under an account that a test cannot have. */
     public void pretendAccount(String account) {
         runtime().servedBy(runtime().config()::daemon);
-        replace(runtime(), "protection", parts -> {
-            replace(parts, "account", own -> account);
+        replace(HsmRuntime.class, runtime(), "protection", parts -> {
+            replace(parts.getClass(), parts, "account", own -> account);
             return parts;
         });
     }
