@@ -65,7 +65,8 @@ final class Calls {
         }
     }
 
-    private static boolean isRefused(String name, Object[] good, int at, Object instead) throws ReflectiveOperationException {
+    private static boolean isRefused(String name, Object[] good, int at, Object instead)
+            throws ReflectiveOperationException {
         Object[] arguments = good.clone();
         arguments[at] = instead;
         Method method = Arrays.stream(NativeEngine.class.getDeclaredMethods())

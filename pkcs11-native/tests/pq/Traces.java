@@ -30,7 +30,8 @@ final class Traces {
         byte[] mu = bytes(64);
         List<Supplier<byte[]>> uses = List.of(
                 () -> inverted(engine.decapsulate(KEM, kem.privateKey(), ciphertext), 0),
-                () -> inverted(engine.encapsulate(KEM, kem.publicKey(), new byte[32]).secret(), 0),
+                () -> inverted(
+                        engine.encapsulate(KEM, kem.publicKey(), new byte[32]).secret(), 0),
                 () -> {
                     byte[] key = engine.generate(DSA, new byte[32]).privateKey();
                     engine.sign(DSA, key, mu, new byte[32]);
@@ -84,7 +85,9 @@ final class Traces {
             for (String mapping : Files.readAllLines(Path.of("/proc/self/maps"))) {
                 String[] fields = mapping.split("[- ]", 3);
                 long end = fields[2].startsWith("rw-p") ? Long.parseLong(fields[1], 16) : 0;
-                for (long at = end == 0 ? 0 : Long.parseLong(fields[0], 16); at + PIECE < end; at += part.length - PIECE) {
+                for (long at = end == 0 ? 0 : Long.parseLong(fields[0], 16);
+                        at + PIECE < end;
+                        at += part.length - PIECE) {
                     if (contains(part, read(memory, at, part, (int) Math.min(part.length, end - at)), inverted)) {
                         return true;
                     }
