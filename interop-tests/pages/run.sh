@@ -22,8 +22,7 @@ drop_root=()
 reader() {
     timeout 900 "${drop_root[@]}" env -i HOME="$home" LANG=C.UTF-8 PATH="$home/ferrohsm/bin:$jdk/bin:/usr/bin:/bin" "$@" </dev/null
 }
-# A page that fails leaves its web server running.
-trap 'find "$top" -name nginx.pid -exec cat {} + | xargs -r kill; rm -rf "$top"' EXIT
+trap 'rm -rf "$top"' EXIT
 
 mkdir -p "$home/work" "$home/.config/ferrohsm"
 cp -a "$dist" "$home/ferrohsm"

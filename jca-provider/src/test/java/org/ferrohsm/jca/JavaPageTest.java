@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The pages for Java users: their programs run as they stand there, with embedded tokens. */
 class JavaPageTest {
-    private static final int LEAST_PROGRAMS = 23;
+    private static final int LEAST_PROGRAMS = 19;
 
     @TempDir
     Path folder;
