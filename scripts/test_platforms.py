@@ -27,6 +27,13 @@ class PageTest(unittest.TestCase):
         self.assertEqual("cross-compiled, never run", self.label("network", windows_wine=results))
         self.assertEqual("run under Wine", self.label("command"))
 
+    def test_a_row_says_all_only_if_no_part_has_another_label(self):
+        (self.kept / "arch.tsv").write_text("command\tsigns\tpassed\n")
+        rows = platforms.table(self.kept).splitlines()
+        self.assertIn("| Arch | the command | run on the platform |", rows)
+        self.assertIn("| Fedora | all | cross-compiled, never run |", rows)
+        self.assertIn("| macOS, Intel | all but the machine's daemon and service | cross-compiled, never run |", rows)
+
     def test_a_real_machine_counts_before_wine(self):
         results = "command\tsigns\tpassed\n"
         self.assertEqual("run on the platform", self.label("command", windows_wine=results, windows=results))

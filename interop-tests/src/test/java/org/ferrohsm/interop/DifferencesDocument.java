@@ -3,6 +3,7 @@
 package org.ferrohsm.interop;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -58,15 +59,12 @@ final class DifferencesDocument {
         lines.add("");
         lines.add("### Other return values");
         lines.add("");
-        lines.add("| function | situation | PKCS#11 requires | section | SoftHSM2 returns |");
-        lines.add("|---|---|---|---|---|");
-        Set<String> rows = new LinkedHashSet<>();
-        for (TableRow row : wrong) {
-            if (!absent.contains(row.function()) && !unsupported.contains(row.function())) {
-                rows.add(line(row));
-            }
-        }
-        lines.addAll(rows);
+        lines.add("| functions, with their section of PKCS#11 | situation | PKCS#11 requires | SoftHSM2 returns |");
+        lines.add("|---|---|---|---|");
+        wrong.stream()
+                .filter(row -> !absent.contains(row.function()) && !unsupported.contains(row.function()))
+                .collect(Collectors.groupingBy(DifferencesDocument::cells, LinkedHashMap::new, Collectors.toList()))
+                .forEach((cells, rows) -> lines.add("| " + withSections(rows) + " | " + cells + " |"));
         return String.join("\n", lines) + "\n";
     }
 
@@ -91,9 +89,15 @@ final class DifferencesDocument {
         return answer.startsWith("CKR_") ? answer : forValue;
     }
 
-    private static String line(TableRow row) {
+    private static String withSections(List<TableRow> rows) {
+        return rows.stream()
+                .map(row -> "`" + row.function() + "` (" + row.section() + ")")
+                .distinct()
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String cells(TableRow row) {
         String change = row.change().isEmpty() ? "" : " (" + row.change() + ")";
-        return "| `" + row.function() + "` | " + row.situation() + change + " | " + row.rightCodes() + " | "
-                + row.section() + " | " + row.got() + " |";
+        return row.situation() + change + " | " + row.rightCodes() + " | " + row.got();
     }
 }

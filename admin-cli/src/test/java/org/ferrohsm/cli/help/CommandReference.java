@@ -4,10 +4,13 @@ package org.ferrohsm.cli.help;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -20,14 +23,36 @@ final class CommandReference {
     /** An option that this many verbs have is explained only once. */
     private static final int COMMON = 10;
 
+    /** A verb links to an earlier one of its noun instead of repeating this many characters of explanations. */
+    private static final int LONG = 50;
+
+    /** The parameters that select a token or a key, by their descriptions, and the options that come with each. */
+    private static final Map<String, Set<String>> SELECTORS = Map.of(
+            "the token, as with --token", Set.of("--token"),
+            "the key's label, as with --label", Set.of("--label", "--id", "--unique-id"));
+
+    /** The page's introduction says this for all secrets. */
+    private static final String SOURCES = ": env:NAME or file:PATH( \\(default: prompt\\))?";
+
+    private static final Pattern CODE_OR_OPTION = Pattern.compile("`[^`]*`|--output json|--[a-z][a-z0-9-]*");
+
     /** The launcher starts other programs for two of these, so the page describes them by hand. */
     private static final Set<String> LEFT_OUT = Set.of("daemon", "serve", "help");
 
-    private record Row(String name, String meaning) {}
+    /** For example {@code --out}, {@code --out FILE} and {@code a new file}. */
+    private record Argument(String name, String usage, String meaning, boolean required) {
+        boolean isOption() {
+            return name.startsWith("--");
+        }
+
+        String explained() {
+            return code(usage) + ": " + markdown(meaning);
+        }
+    }
 
     private final CommandLine root;
     private final List<CommandSpec> nouns;
-    private final Set<Row> common;
+    private final Set<Argument> common;
     private final StringBuilder page = new StringBuilder();
 
     private CommandReference(CommandLine root) {
@@ -38,8 +63,7 @@ final class CommandReference {
         common = nouns.stream()
                 .flatMap(noun -> Descriptions.commands(noun.commandLine()).stream())
                 .flatMap(CommandReference::arguments)
-                .filter(ArgSpec::isOption)
-                .map(CommandReference::row)
+                .filter(Argument::isOption)
                 .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()))
                 .entrySet()
                 .stream()
@@ -56,74 +80,128 @@ final class CommandReference {
         table(
                 "noun",
                 nouns.stream()
-                        .map(noun -> new Row("[" + noun.name() + "](#" + noun.name() + ")", Descriptions.of(noun))));
-        paragraph("All of them take these options:");
-        table("option", Descriptions.options(root.getCommandSpec()).stream().map(CommandReference::row));
-        paragraph("These options mean the same wherever a command lists them without an explanation:");
-        table("option", common.stream().sorted(Comparator.comparing(Row::name).thenComparing(Row::meaning)));
-        for (CommandSpec noun : nouns) {
-            paragraph("## " + noun.name());
-            if (noun.subcommands().isEmpty()) {
-                verb(noun);
-            }
-            for (CommandSpec verb : Descriptions.commands(noun.commandLine())) {
-                paragraph("### " + noun.name() + " " + verb.name());
-                verb(verb);
-            }
-        }
+                        .map(noun ->
+                                link(noun.name()) + " | " + noun.usageMessage().description()[0]));
+        paragraph("## Common options");
+        paragraph("Every command takes these:");
+        list(Descriptions.options(root.getCommandSpec()).stream()
+                .map(option -> argument(option).explained()));
+        paragraph("These mean the same wherever a command has them without an explanation:");
+        list(common.stream().map(Argument::explained).sorted());
+        paragraph(
+                "A command with `[TOKEN]` takes the token there or with `--token`. A command with `[NAME]` takes a key's"
+                        + " label there, or selects the key with `--label`, `--id` or `--unique-id`.");
+        nouns.forEach(this::noun);
         paragraph("## Exit codes");
         table(
                 "code",
                 root.getCommandSpec().usageMessage().exitCodeList().entrySet().stream()
-                        .map(code -> new Row(code.getKey(), code.getValue())));
+                        .map(code -> code.getKey() + " | " + markdown(code.getValue())));
         return page.toString();
     }
 
-    private void verb(CommandSpec verb) {
-        String synopsis = arguments(verb)
-                .sorted(Comparator.comparing(argument -> argument.isOption() && !isRequired(argument)))
-                .map(argument -> isRequired(argument) ? " " + usage(argument) : " [" + usage(argument) + "]")
-                .collect(Collectors.joining());
-        paragraph("`" + verb.qualifiedName() + synopsis + "`");
+    private void noun(CommandSpec noun) {
+        Map<String, String> explainedAt = new HashMap<>();
+        paragraph("## " + noun.name());
+        if (noun.subcommands().isEmpty()) {
+            verb(noun, noun.name(), explainedAt);
+        }
+        for (CommandSpec verb : Descriptions.commands(noun.commandLine())) {
+            String title = noun.name() + " " + verb.name();
+            paragraph("### " + title);
+            verb(verb, title, explainedAt);
+        }
+    }
+
+    private void verb(CommandSpec verb, String title, Map<String, String> explainedAt) {
+        Set<String> implied = arguments(verb)
+                .flatMap(argument -> SELECTORS.getOrDefault(argument.meaning(), Set.of()).stream())
+                .collect(Collectors.toSet());
+        List<Argument> arguments = arguments(verb)
+                .filter(argument -> !implied.contains(argument.name()))
+                .toList();
         String does = Descriptions.of(verb);
-        paragraph(linked(Character.toUpperCase(does.charAt(0)) + does.substring(1) + (does.endsWith(".") ? "" : ".")));
-        table("argument", arguments(verb).map(CommandReference::row).filter(row -> !common.contains(row)));
+
+        paragraph(code(verb.qualifiedName() + synopsis(arguments)));
+        paragraph(
+                markdown(Character.toUpperCase(does.charAt(0)) + does.substring(1) + (does.endsWith(".") ? "" : ".")));
+        explain(
+                arguments.stream()
+                        .filter(argument -> !common.contains(argument) && !SELECTORS.containsKey(argument.meaning()))
+                        .toList(),
+                title,
+                explainedAt);
+        String others = arguments.stream()
+                .filter(common::contains)
+                .map(argument -> code(argument.name()))
+                .collect(Collectors.joining(", "));
+        if (!others.isEmpty()) {
+            paragraph("[Common options](#common-options): " + others);
+        }
+    }
+
+    /** {@code explainedAt} has the title of the verb that first gave each explanation. */
+    private void explain(List<Argument> arguments, String title, Map<String, String> explainedAt) {
+        Map<String, List<Argument>> byVerb = arguments.stream()
+                .collect(Collectors.groupingBy(
+                        argument -> explainedAt.computeIfAbsent(argument.explained(), first -> title),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+        List<Argument> here = new ArrayList<>(arguments);
+        List<String> links = new ArrayList<>();
+        byVerb.forEach((other, repeated) -> {
+            if (!other.equals(title)
+                    && repeated.stream()
+                                    .mapToInt(each -> each.meaning().length())
+                                    .sum()
+                            >= LONG) {
+                here.removeAll(repeated);
+                links.add(repeated.stream().map(each -> code(each.usage())).collect(Collectors.joining(", "))
+                        + ": as for " + link(other));
+            }
+        });
+        list(Stream.concat(here.stream().map(Argument::explained), links.stream()));
+    }
+
+    /** Names the parameters and the required options. */
+    private static String synopsis(List<Argument> arguments) {
+        return arguments.stream()
+                .sorted(Comparator.comparing(argument -> argument.isOption() && !argument.required()))
+                .map(argument -> argument.required()
+                        ? " " + argument.usage()
+                        : " [" + (argument.isOption() ? "OPTIONS" : argument.usage()) + "]")
+                .distinct()
+                .collect(Collectors.joining());
     }
 
     /** A verb's parameters, then the options that not every verb has. */
-    private static Stream<ArgSpec> arguments(CommandSpec verb) {
-        List<ArgSpec> arguments = new ArrayList<>(verb.positionalParameters());
-        Descriptions.options(verb).stream()
-                .filter(option -> !option.inherited() && !option.usageHelp() && !option.versionHelp())
-                .forEach(arguments::add);
-        return arguments.stream();
+    private static Stream<Argument> arguments(CommandSpec verb) {
+        Stream<OptionSpec> options = Descriptions.options(verb).stream()
+                .filter(option -> !option.inherited() && !option.usageHelp() && !option.versionHelp());
+        return Stream.concat(verb.positionalParameters().stream(), options).map(CommandReference::argument);
     }
 
-    /** The members of a group are alternatives. */
-    private static boolean isRequired(ArgSpec argument) {
-        return argument.required() && argument.group() == null;
-    }
-
-    private static String usage(ArgSpec argument) {
-        if (argument instanceof OptionSpec option) {
-            return option.longestName() + (option.arity().max() > 0 ? " " + option.paramLabel() : "");
+    private static Argument argument(ArgSpec spec) {
+        // The members of a group are alternatives.
+        boolean required = spec.required() && spec.group() == null;
+        if (spec instanceof OptionSpec option) {
+            String usage = option.longestName() + (option.arity().max() > 0 ? " " + option.paramLabel() : "");
+            return new Argument(
+                    option.longestName(), usage, Descriptions.of(option).replaceAll(SOURCES, ""), required);
         }
-        return argument.paramLabel() + (argument.isMultiValue() ? "..." : "");
+        String usage = spec.paramLabel() + (spec.isMultiValue() ? "..." : "");
+        return new Argument(spec.paramLabel(), usage, String.join(" ", spec.description()), required);
     }
 
-    private static Row row(ArgSpec argument) {
-        return new Row(
-                "`" + usage(argument) + "`",
-                argument instanceof OptionSpec option
-                        ? Descriptions.of(option)
-                        : String.join(" ", argument.description()));
+    private void table(String heading, Stream<String> rows) {
+        paragraph("| " + heading + " | meaning |\n|---|---|"
+                + rows.map(row -> "\n| " + row + " |").collect(Collectors.joining()));
     }
 
-    private void table(String heading, Stream<Row> rows) {
-        String lines = rows.map(row -> "\n| " + cell(row.name()) + " | " + cell(linked(row.meaning())) + " |")
-                .collect(Collectors.joining());
+    private void list(Stream<String> items) {
+        String lines = items.map(item -> "- " + item).collect(Collectors.joining("\n"));
         if (!lines.isEmpty()) {
-            paragraph("| " + heading + " | meaning |\n|---|---|" + lines);
+            paragraph(lines);
         }
     }
 
@@ -131,11 +209,19 @@ final class CommandReference {
         page.append('\n').append(text).append('\n');
     }
 
-    private static String cell(String text) {
-        return text.replace("|", "\\|");
+    private static String link(String title) {
+        return "[" + title + "](#" + title.replace(' ', '-') + ")";
     }
 
-    private static String linked(String text) {
-        return text.replaceAll("docs/([a-z0-9/-]+\\.md)", "[$0](../$1)");
+    private static String code(String text) {
+        return "`" + text + "`";
+    }
+
+    /** Shows the names of options as code, and the paths of pages as links. */
+    private static String markdown(String text) {
+        return CODE_OR_OPTION
+                .matcher(text)
+                .replaceAll(found -> found.group().startsWith("`") ? "$0" : "`$0`")
+                .replaceAll("docs/([a-z0-9/-]+\\.md)", "[$0](../$1)");
     }
 }
