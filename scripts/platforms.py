@@ -5,6 +5,8 @@
 
 A file is named PLATFORM.tsv if the checks ran on that platform, and PLATFORM.wine.tsv, .musl.tsv, .glibc.tsv or .qemu.tsv if on Debian.
 Each line has a part, a check, "passed", "failed" or "skipped", and a reason.
+`make cross` and `make arm` write such files to target/cross/results, `make windows-test` writes target/windows/results.tsv,
+and the workflow `platforms` keeps one for each real machine as an artifact.
 """
 import sys
 from pathlib import Path
