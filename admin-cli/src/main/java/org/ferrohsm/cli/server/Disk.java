@@ -96,10 +96,28 @@ final class Disk {
 
     /** The file, or the files below a folder. Links are left out, since the daemon could have made them. */
     static List<Path> files(Path path) {
+        return filesAndLinks(path).stream()
+                .filter(each -> !Files.isSymbolicLink(each))
+                .toList();
+    }
+
+    /** The same with the links, wherever they lead. */
+    static List<Path> filesAndLinks(Path path) {
         return below(path).stream()
-                .filter(each -> Files.isRegularFile(each, NOFOLLOW_LINKS))
+                .filter(each -> Files.isRegularFile(each, NOFOLLOW_LINKS) || Files.isSymbolicLink(each))
                 .filter(each -> !each.toString().endsWith(".part"))
                 .toList();
+    }
+
+    /** The file to which a link leads. */
+    static Path target(Path link) {
+        if (!Files.isRegularFile(link)) {
+            throw new CliException(
+                    ExitCode.REFUSED,
+                    link + " is a link that leads to " + (Files.isDirectory(link) ? "a folder" : "no file")
+                            + ": put what it stands for in its place, or remove it");
+        }
+        return on(link, link::toRealPath);
     }
 
     /** Whether a folder is absent, or as empty as a new file system. */

@@ -93,10 +93,16 @@ record Handover(ServerSystem system, HsmConfig config, InitState state) {
         state.set(Item.HANDOVER, folder.toString()).clear(Item.WRITTEN, Item.TAKEN);
     }
 
-    /** Whether it is on a disk that can be taken away. */
-    boolean isRemovable() {
-        Layout layout = system.layout();
-        return Disk.isOnOwnDisk(folder(), List.of(layout.root(), layout.home(), layout.freeHandover()));
+    /** Whether it is still here, on a disk of its own. That may be a stick with the only copy, so the operator has to remove it. */
+    boolean awaitsRemoval() {
+        return !parts().isEmpty() && system.isOnOwnDisk(folder());
+    }
+
+    private List<Path> parts() {
+        return Stream.of(SHARES, SAFE, AUDITOR, AUTHORITY, README)
+                .map(folder()::resolve)
+                .filter(Files::exists)
+                .toList();
     }
 
     /** All shares appear at once, so that a set in this folder is always whole. */
@@ -127,8 +133,10 @@ record Handover(ServerSystem system, HsmConfig config, InitState state) {
         AuditOperations.SignedCheckpoint checkpoint = daemon.admin().audit().checkpoint();
         byte[] publicKeys = (String.join("\n", checkpoint.keys()) + "\n").getBytes(UTF_8);
         Credential credential = new Credential(system);
+        AccountSetup accounts = new AccountSetup(system);
         new Safe(folder().resolve(SAFE), system.layout())
                 .write(
+                        accounts,
                         config,
                         Safekeeping.of(daemon.admin().seals()).files(),
                         credential.exists() ? Optional.of(credential.read()) : Optional.empty());
@@ -141,8 +149,8 @@ record Handover(ServerSystem system, HsmConfig config, InitState state) {
             Disk.writeSecret(
                     auditor.resolve("first.checkpoint"), checkpoint.note().getBytes(UTF_8));
         }
-        Disk.files(config.values().path(ConfigKey.SERVE_FOLDER).resolve(AUTHORITY))
-                .forEach(file -> Disk.writePublic(folder().resolve(AUTHORITY), TextFile.bytes(file)));
+        Disk.filesAndLinks(config.values().path(ConfigKey.SERVE_FOLDER).resolve(AUTHORITY))
+                .forEach(file -> Disk.writePublic(folder().resolve(AUTHORITY), accounts.read(file, Layout.SERVICE_USER)));
         Disk.writeSecret(
                 folder().resolve(README),
                 TEXT.formatted(config.value(ConfigKey.SERVE_URL)).getBytes(UTF_8));
@@ -155,7 +163,7 @@ record Handover(ServerSystem system, HsmConfig config, InitState state) {
                 .save();
     }
 
-    /** Deletes what must not stay on the machine. A folder on a disk of its own may be the only copy, and stays. */
+    /** Deletes what must not stay on the machine. Not for a handover that {@link #awaitsRemoval}. */
     String release() {
         state.mark(Item.TAKEN).save();
         List<String> keys = state.words(Item.AUDIT_KEYS);
@@ -166,11 +174,9 @@ record Handover(ServerSystem system, HsmConfig config, InitState state) {
             }
         }
         Path folder = folder();
-        boolean stays = isRemovable();
-        if (!stays) {
-            Stream.of(SHARES, SAFE, AUDITOR, AUTHORITY, README)
-                    .map(folder::resolve)
-                    .forEach(Disk::delete);
+        List<Path> parts = parts();
+        if (!parts.isEmpty()) {
+            parts.forEach(Disk::delete);
             // This fails, as it should, if somebody has put more into it.
             folder.toFile().delete();
         }
@@ -178,6 +184,6 @@ record Handover(ServerSystem system, HsmConfig config, InitState state) {
                 .clear(Item.HANDOVER, Item.WRITTEN, Item.AUDIT_KEYS, Item.TAKEN)
                 .save();
         return (keys.isEmpty() ? "" : "The log's verification key is deleted here. ")
-                + (stays ? "Unmount the disk of " + folder + ", and take it away." : folder + " is deleted.");
+                + folder + (parts.isEmpty() ? " is no longer on this machine." : " is deleted.");
     }
 }

@@ -24,6 +24,8 @@ import org.ferrohsm.cli.output.ExitCode;
  */
 final class InitState {
     enum Item {
+        /** The version of this file, and of the safe's folder that has a copy of it (docs/spec/backup.md). */
+        FORMAT,
         /** The name of the seal that opens unattended, if there is one. */
         SEAL,
         SEAL_TYPE,
@@ -59,6 +61,8 @@ final class InitState {
         }
     }
 
+    private static final String FORMAT = "1";
+
     private final Path file;
     private final Properties values = new Properties();
 
@@ -71,6 +75,12 @@ final class InitState {
                 throw new CliException(ExitCode.DAMAGED, file + " is damaged: " + e.getMessage());
             }
         }
+        if (has(Item.FORMAT) && !get(Item.FORMAT).equals(FORMAT)) {
+            throw new CliException(
+                    ExitCode.UNSUPPORTED,
+                    file + " has the format " + get(Item.FORMAT) + ", which needs a later release: upgrade FerroHSM");
+        }
+        set(Item.FORMAT, FORMAT);
     }
 
     boolean exists() {

@@ -21,7 +21,7 @@ import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.seal.SealType;
 
-/** The folder for the safe: all that another machine needs besides the backups. Files lie below {@code files} at their own paths. */
+/** The folder for the safe: all that another machine needs besides the backups. Files lie below {@code files} at their own paths (docs/spec/backup.md). */
 record Safe(Path folder, Layout layout) {
     private static final List<String> SERVICE_FILES = List.of("ca.crt", "ca.key", "tls.crt", "tls.key");
     private static final Pattern STORE_FILE =
@@ -40,7 +40,8 @@ record Safe(Path folder, Layout layout) {
     static Safe named(Path folder, Layout layout) {
         return Stream.of(folder, folder.resolve(Handover.SAFE))
                 .map(each -> new Safe(each.toAbsolutePath(), layout))
-                .filter(safe -> Files.exists(safe.copyOf(layout.config())) && Files.exists(safe.copyOf(layout.state())))
+                // The state comes first, since it refuses a later format.
+                .filter(safe -> safe.state().exists() && Files.exists(safe.copyOf(layout.config())))
                 .findFirst()
                 .orElseThrow(() ->
                         Questions.wrong(folder + " is not a whole folder that `ferrohsm server init` wrote for the"
@@ -48,7 +49,7 @@ record Safe(Path folder, Layout layout) {
     }
 
     /** {@code sealFiles} are those that the daemon names for its seals. */
-    void write(HsmConfig config, List<String> sealFiles, Optional<byte[]> credential) {
+    void write(AccountSetup accounts, HsmConfig config, List<String> sealFiles, Optional<byte[]> credential) {
         Path service = config.values().path(ConfigKey.SERVE_FOLDER);
         Stream.of(
                         Stream.of(layout.config(), layout.state(), layout.daemonFiles()),
@@ -58,10 +59,12 @@ record Safe(Path folder, Layout layout) {
                         storeFiles(config).stream(),
                         SERVICE_FILES.stream().map(service::resolve))
                 .flatMap(each -> each)
-                .flatMap(path -> Disk.files(path).stream())
+                .flatMap(path -> Disk.filesAndLinks(path).stream())
                 .filter(file -> !Handover.isVerificationKey(file))
                 .distinct()
-                .forEach(file -> Disk.writeSecret(copyOf(file), TextFile.bytes(file)));
+                .forEach(file -> Disk.writeSecret(
+                        copyOf(file),
+                        accounts.read(file, file.startsWith(service) ? Layout.SERVICE_USER : Layout.DAEMON_USER)));
         credential.ifPresent(secret -> Disk.writeSecret(folder.resolve(SealSecrets.CREDENTIAL), secret));
     }
 
@@ -87,10 +90,10 @@ record Safe(Path folder, Layout layout) {
     /** Adds the files that the machine lacks. {@code isNew} says that it also takes the other machine's answers. */
     void putBack(Wanted wanted, InitState state, boolean isNew) {
         Path files = folder.resolve("files");
-        for (Path copy : Disk.files(files)) {
+        for (Path copy : Disk.filesAndLinks(files)) {
             Path file = layout.root().resolve(files.relativize(copy));
             if (!file.equals(layout.config()) && !file.equals(layout.state()) && Files.notExists(file)) {
-                wanted.files.put(file, TextFile.bytes(copy));
+                wanted.files.put(file, TextFile.bytes(Disk.target(copy)));
             }
         }
         Path credential = folder.resolve(SealSecrets.CREDENTIAL);
@@ -98,7 +101,7 @@ record Safe(Path folder, Layout layout) {
             wanted.credential = Optional.of(TextFile.bytes(credential));
         }
         if (isNew) {
-            InitState other = new InitState(copyOf(layout.state()));
+            InitState other = state();
             Stream.of(Item.SEAL, Item.SEAL_TYPE, Item.SEAL_ADDED, Item.HOLDERS, Item.THRESHOLD, Item.HEAP)
                     .forEach(key -> state.set(key, other.get(key)));
             if (state.get(Item.SEAL_TYPE).equals(SealType.TPM.toString())) {
@@ -117,6 +120,10 @@ record Safe(Path folder, Layout layout) {
             }
         }
         state.set(Item.SEAL, name);
+    }
+
+    private InitState state() {
+        return new InitState(copyOf(layout.state()));
     }
 
     private Path copyOf(Path file) {

@@ -97,7 +97,7 @@ record SealChoice(ServerSystem system, ServerOptions options, Interview intervie
             throw wrong(config + " names " + named + ": put that beside it, or give its whole path");
         } else {
             Path source = config.resolveSibling(named);
-            for (Path each : Files.isDirectory(source) ? Disk.files(source) : List.of(source)) {
+            for (Path each : Files.isDirectory(source) ? Disk.filesAndLinks(source.resolve(".")) : List.of(source)) {
                 files.put(
                         folder.resolve(config.resolveSibling("").relativize(each))
                                 .normalize(),

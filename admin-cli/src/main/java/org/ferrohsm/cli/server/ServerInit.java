@@ -40,6 +40,9 @@ import picocli.CommandLine.Mixin;
                     + " differences, and exits with 15 if there are any."
         })
 final class ServerInit extends Verb {
+    private static final String REMOVAL =
+            "Unmount its disk and take that away, or copy the folder to another machine and delete it here.";
+
     @Mixin
     ServerOptions options = new ServerOptions();
 
@@ -104,11 +107,9 @@ final class ServerInit extends Verb {
             requireSource(intent.config(), state.get(Item.RESTORE));
         }
         ServerPlan plan = new ServerPlan(invocation, system, state, intent, options, part.selection());
-        boolean isUnwritten = state.has(Item.HANDOVER) && !state.has(Item.WRITTEN);
-        if (options.taken && isUnwritten && !plan.handover().isRemovable()) {
-            throw Questions.wrong(
-                    "--taken: " + plan.handover().folder() + " has yet to be written, and is on this machine's own"
-                            + " disk: run the command without --taken first, or name a folder on a removable disk with --out");
+        if (options.taken && state.has(Item.HANDOVER) && !state.has(Item.WRITTEN)) {
+            throw Questions.wrong("--taken: " + plan.handover().folder()
+                    + " has yet to be written: run the command without --taken first");
         }
         List<String> texts = plan.steps().stream().map(Step::text).toList();
         List<String> warnings = Stream.concat(intent.wanted().warnings.stream(), intent.gaps().stream())
@@ -170,10 +171,16 @@ final class ServerInit extends Verb {
     private ExitCode finish(InitState state, ServerPlan plan, Map<String, Object> fields) {
         tell(plan.report());
         List<String> next = new ArrayList<>(plan.next());
+        ExitCode result = plan.result();
         if (state.has(Item.HANDOVER)) {
             Path folder = plan.handover().folder();
             fields.put("handover", folder.toString());
-            if (options.taken || state.has(Item.TAKEN) || isTaken(plan.handover())) {
+            boolean isTaken = options.taken || state.has(Item.TAKEN) || isTaken(plan.handover());
+            if (plan.handover().awaitsRemoval()) {
+                next.add(folder + " can still be read on this machine, and may be the only copy. " + REMOVAL
+                        + " Then run `ferrohsm server init --taken`.");
+                result = isTaken && result == ExitCode.OK ? ExitCode.PROBLEMS : result;
+            } else if (isTaken) {
                 tell(List.of(plan.handover().release()));
             } else {
                 next.add("Hand out " + folder + " as its README.txt says, and run `ferrohsm server init --taken`.");
@@ -187,7 +194,7 @@ final class ServerInit extends Verb {
         fields.put("notes", plan.report());
         fields.put("next", next);
         invocation.output().statement(next.isEmpty() ? List.of() : numbered("Next:", next), fields);
-        return plan.result() == ExitCode.OK ? health : plan.result();
+        return result == ExitCode.OK ? health : result;
     }
 
     private boolean isTaken(Handover handover) {
@@ -196,8 +203,8 @@ final class ServerInit extends Verb {
                         .terminal()
                         .line(handover.folder()
                                 + " has what must leave this machine, and a README.txt that says who gets what.\n"
-                                + (handover.isRemovable()
-                                        ? "Type taken if its disk will leave the machine"
+                                + (handover.awaitsRemoval()
+                                        ? REMOVAL + " Then type taken"
                                         : "Copy it to another machine now, for example with scp -r. Then type taken, which deletes it here")
                                 + ", or press Enter to do it later: ")
                         .filter(answer -> answer.strip().equals("taken"))

@@ -125,7 +125,7 @@ final class ServerOptions {
     @Option(
             names = "--taken",
             description =
-                    "says that this folder has been copied to its keepers, or is on a disk that leaves the machine")
+                    "says that this folder has been copied to its keepers, or that its disk has left the machine")
     boolean taken;
 
     @Option(names = "--dry-run", description = "shows the plan, and changes nothing")

@@ -5,6 +5,7 @@ package org.ferrohsm.cli.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.output.CliException;
@@ -37,6 +38,11 @@ interface ServerSystem {
 
     /** Runs {@code doctor} against the daemon. */
     ExitCode doctor();
+
+    /** Whether a folder is on a disk that has none of the server's own folders. Nothing shows whether that disk can leave. */
+    default boolean isOnOwnDisk(Path folder) {
+        return Disk.isOnOwnDisk(folder, List.of(layout().root(), layout().home(), layout().freeHandover()));
+    }
 
     default Result attempt(String... command) {
         return run(new byte[0], List.of(command));

@@ -43,7 +43,7 @@ final class Wanted {
         Map<Path, ConfigText> found = new TreeMap<>();
         Predicate<Path> isConfig =
                 file -> folder.equals(file.getParent()) && file.toString().endsWith(".conf");
-        Disk.files(folder).stream().filter(isConfig).forEach(file -> found.put(file, ConfigText.read(file)));
+        Disk.filesAndLinks(folder).stream().filter(isConfig).forEach(file -> found.put(file, ConfigText.read(file)));
         files.keySet().stream().filter(isConfig).forEach(file -> found.put(file, config(file)));
         return List.copyOf(found.values());
     }

@@ -86,6 +86,8 @@ final class FolderSystem implements ServerSystem, Terminal {
             return is(command.get(2).substring("is-".length()) + " " + last);
         } else if (line.matches("systemctl (cat|reset-failed) .*|getent .*")) {
             return says("[Unit]");
+        } else if (line.matches("runuser -u \\S+ -- test -r .*")) {
+            return is(command.get(2) + " reads " + last);
         } else if (line.startsWith("systemd-creds decrypt")) {
             return new Result(0, TextFile.bytes(layout.credential()), "");
         }
@@ -142,6 +144,11 @@ final class FolderSystem implements ServerSystem, Terminal {
     @Override
     public boolean listens(URI address) {
         return facts.contains("active " + Units.SERVICE);
+    }
+
+    @Override
+    public boolean isOnOwnDisk(Path folder) {
+        return folder.startsWith(layout.root().resolve("mnt"));
     }
 
     @Override

@@ -150,6 +150,58 @@ class ServerInitTest {
     }
 
     @Test
+    void a_handover_on_another_disk_is_never_deleted_and_is_taken_only_once_it_has_left() throws IOException {
+        Path out = layout.root().resolve("mnt/stick");
+        assertRefused("has yet to be written", () -> init("--out", out.toString(), "--taken"));
+        assertEquals(0, init("--out", out.toString()));
+        Map<Path, String> written = contents(out);
+
+        assertEquals(ExitCode.PROBLEMS.code(), machine.init("--taken"));
+        assertPrinted("can still be read on this machine");
+        assertEquals(written, contents(out));
+
+        Files.move(out, folder.resolve("unmounted"));
+        assertEquals(0, machine.init("--taken"));
+        assertPrinted("is no longer on this machine");
+        assertEquals(List.of(), verificationKeys(layout.root()));
+    }
+
+    @Test
+    void the_safe_has_the_file_behind_a_link_and_any_other_link_is_refused() throws IOException {
+        Path key = Files.writeString(folder.resolve("privkey.pem"), "key").toRealPath();
+        Path link = Files.createDirectories(layout.serviceHome()).resolve("tls.key");
+        Files.createSymbolicLink(link, key);
+        assertRefused("which ferrohsm-serve cannot read", this::init);
+        machine.facts.add("ferrohsm-serve reads " + key);
+
+        Path other = Files.createDirectories(layout.daemonFiles()).resolve("cosigners");
+        Files.createSymbolicLink(other, folder.resolve("elsewhere"));
+        assertRefused("leads to no file", this::init);
+        Files.createDirectory(folder.resolve("elsewhere"));
+        assertRefused("leads to a folder", this::init);
+        Files.delete(other);
+
+        assertEquals(0, init());
+        Path copy = handover.resolve("safe/files").resolve(layout.root().relativize(link));
+        assertFalse(Files.isSymbolicLink(copy));
+        assertEquals("key", Files.readString(copy));
+    }
+
+    @Test
+    void a_state_or_a_safe_of_a_later_format_is_refused() throws IOException {
+        init();
+        Path safe = handover.resolve("safe");
+        for (Path state : List.of(layout.state(), safe.resolve("files/etc/ferrohsm/server-init.state"))) {
+            Files.writeString(state, Files.readString(state).replace("\nformat=1\n", "\nformat=2\n"));
+        }
+        assertRefused("has the format 2, which needs a later release", this::init);
+
+        use(folder.resolve("replacement"));
+        Files.delete(safe.resolve("files/etc/ferrohsm/ferrohsm.conf"));
+        assertRefused("has the format 2", () -> machine.init("--safe", safe.toString(), "--yes"));
+    }
+
+    @Test
     void a_run_that_is_killed_at_any_change_is_finished_by_the_next_with_the_same_secrets() throws IOException {
         for (int changes = 0; ; changes++) {
             use(folder.resolve("machine" + changes));
