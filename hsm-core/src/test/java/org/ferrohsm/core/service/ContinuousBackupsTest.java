@@ -266,20 +266,37 @@ class ContinuousBackupsTest {
 
     @Test
     void a_chain_begins_each_day_of_changes_and_stays_for_the_days_of_retention() throws IOException {
+        store.settings.put("backup.days", "2");
         store.openWithToken().close();
         store.addKey("first");
         Set<String> first = store.chains();
         store.later = Duration.ofDays(1);
         store.open().close();
         assertEquals(2, store.chains().size());
-        store.later = Duration.ofDays(7);
+        store.later = Duration.ofDays(2);
         store.open().close();
         assertEquals(2, store.chains().size());
-        store.later = Duration.ofDays(9);
+        store.later = Duration.ofDays(3);
         store.open().close();
         assertEquals(1, store.chains().size());
         assertNotEquals(first, store.chains());
         assertEquals(1, store.restoredObjects().size());
+    }
+
+    @Test
+    void a_clock_that_is_years_ahead_and_then_corrected_costs_no_chain() throws IOException {
+        store.settings.put("backup.days", "2");
+        store.openWithToken().close();
+        store.addKey("first");
+        store.later = Duration.ofDays(1);
+        store.open().close();
+        Set<String> history = store.chains();
+        assertEquals(2, history.size());
+        for (int days : new int[] {4000, 1, 4000, 1}) {
+            store.later = Duration.ofDays(days);
+            store.open().close();
+            assertTrue(store.chains().containsAll(history), "at day " + days);
+        }
     }
 
     @Test

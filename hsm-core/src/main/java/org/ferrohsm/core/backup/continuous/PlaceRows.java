@@ -5,6 +5,7 @@ package org.ferrohsm.core.backup.continuous;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,16 +30,32 @@ final class PlaceRows {
      * A chain that retention may delete.
      *
      * @param endedMillis when it was replaced; 0 for a full backup that never began a chain
+     * @param ageMillis how long it has been kept since then
+     * @param agedMillis the clock's time when that age was counted
      */
-    record Earlier(Chain chain, long endedMillis) implements StateEntries.Encodable {
+    record Earlier(Chain chain, long endedMillis, long ageMillis, long agedMillis) implements StateEntries.Encodable {
+        private static final long LONGEST_STEP = Duration.ofDays(1).toMillis();
+
+        Earlier(Chain chain, long endedMillis) {
+            this(chain, endedMillis, 0, endedMillis);
+        }
+
+        /** A wrong clock looks like a long pause, so either counts as one day at most. Its correction takes that day back. */
+        Earlier agedAt(long now) {
+            long step = Math.max(-LONGEST_STEP, Math.min(now - agedMillis, LONGEST_STEP));
+            return new Earlier(chain, endedMillis, Math.max(0, ageMillis + step), now);
+        }
+
         @Override
         public void write(DataOutput out) throws IOException {
             chain.write(out);
             out.writeLong(endedMillis);
+            out.writeLong(ageMillis);
+            out.writeLong(agedMillis);
         }
 
         static Earlier read(DataInput in) throws IOException {
-            return new Earlier(Chain.read(in), in.readLong());
+            return new Earlier(Chain.read(in), in.readLong(), in.readLong(), in.readLong());
         }
     }
 
@@ -102,7 +119,7 @@ final class PlaceRows {
                         all -> all.replaceAll(old -> old.chain.isSame(longer)
                                         && old.chain.end().number()
                                                 < longer.end().number()
-                                ? new Earlier(longer, old.endedMillis)
+                                ? new Earlier(longer, old.endedMillis, old.ageMillis, old.agedMillis)
                                 : old));
             } else if (known.end().number() < longer.end().number()) {
                 state.chain = longer;

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.ferrohsm.audit.record.AuditText;
 import org.ferrohsm.core.backup.ChainFile;
 import org.ferrohsm.core.backup.continuous.PlaceRows.Earlier;
@@ -46,7 +45,7 @@ final class Retention {
      * @param beforeEach may end the work by throwing
      */
     boolean apply(Chain current, boolean alwaysTries, Runnable beforeEach) throws IOException {
-        redate();
+        age();
         List<Earlier> earlier = parts.store().read(rows::earlier);
         long erased = parts.store()
                 .read(tx -> Journal.load(parts.entries(), tx))
@@ -68,7 +67,7 @@ final class Retention {
                 } else {
                     keptForSeals = old.chain().prefix();
                 }
-            } else if (now - old.endedMillis() >= parts.keep().toMillis()) {
+            } else if (old.ageMillis() >= parts.keep().toMillis()) {
                 due.add(old);
             } else {
                 young.add(old);
@@ -98,14 +97,9 @@ final class Retention {
         return true;
     }
 
-    /** A chain that ended by a clock that was ahead has its days from now. */
-    private void redate() {
+    private void age() {
         long now = parts.clock().millis();
-        Predicate<Earlier> isMisdated = old -> old.endedMillis() > now + YOUNG.toMillis();
-        if (parts.store().read(rows::earlier).stream().anyMatch(isMisdated)) {
-            rows.update((tx, state) -> rows.changeEarlier(
-                    tx, all -> all.replaceAll(old -> isMisdated.test(old) ? new Earlier(old.chain(), now) : old)));
-        }
+        rows.update((tx, state) -> rows.changeEarlier(tx, all -> all.replaceAll(old -> old.agedAt(now))));
     }
 
     private boolean passesTrial(Chain chain, long now, Runnable beforeEach) {
