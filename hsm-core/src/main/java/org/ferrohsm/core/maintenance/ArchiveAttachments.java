@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.maintenance;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -27,6 +29,7 @@ public final class ArchiveAttachments {
     /** Follows the name of the archive. */
     public static final String SUFFIX = ".zip";
 
+    private static final String FORMAT = "ferrohsm-archive-attachments 1\n";
     private static final int BATCH = 256;
 
     private final Function<Optional<RequestId>, List<EndedRequest>> pages;
@@ -65,6 +68,7 @@ public final class ArchiveAttachments {
     public void write(OutputStream out) throws IOException {
         written.clear();
         ZipOutputStream zip = new ZipOutputStream(out);
+        add(zip, "format", FORMAT.getBytes(US_ASCII));
         List<EndedRequest> page = pages.apply(Optional.empty());
         while (!page.isEmpty()) {
             for (EndedRequest request : page) {

@@ -58,17 +58,22 @@ public final class BackupHistory {
         byte[] before = tx.entry(Scopes.STORE, PACKED).orElse(new byte[0]);
         int packed = before.length / LENGTH;
         int newest = read(tx, NEWEST).map(Backup::number).orElse(0);
-        if (newest <= packed || newest > MOST_PACKED) {
+        if (newest <= packed || newest > MOST_PACKED || isOfLaterRelease(before)) {
             return;
         }
         ByteBuffer all = ByteBuffer.allocate(newest * LENGTH).put(before, 0, packed * LENGTH);
         for (int number = packed + 1; number <= newest; number++) {
             all.put(tx.entry(Scopes.STORE, name(number))
-                    .filter(entry -> entry.length == LENGTH)
+                    .filter(entry -> entry.length == LENGTH && entry[0] == FORMAT)
                     .orElse(new byte[LENGTH]));
             tx.removeEntry(Scopes.STORE, name(number));
         }
         tx.putEntry(Scopes.STORE, PACKED, all.array());
+    }
+
+    /** The first byte is the first entry's format, or 0 if that entry was damaged. */
+    private static boolean isOfLaterRelease(byte[] packed) {
+        return packed.length > 0 && Byte.toUnsignedInt(packed[0]) > FORMAT;
     }
 
     /** When the last backup was made, or the one that the store was restored from. */
@@ -128,7 +133,7 @@ public final class BackupHistory {
     private static Optional<Backup> numbered(StoreReader tx, int number) {
         return read(tx, name(number))
                 .or(() -> decode(tx.entry(Scopes.STORE, PACKED)
-                        .filter(all -> number <= all.length / LENGTH)
+                        .filter(all -> !isOfLaterRelease(all) && number <= all.length / LENGTH)
                         .map(all -> Arrays.copyOfRange(all, (number - 1) * LENGTH, number * LENGTH))));
     }
 

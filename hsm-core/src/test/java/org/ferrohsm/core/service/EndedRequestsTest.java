@@ -96,6 +96,7 @@ class EndedRequestsTest {
                     RequestRecord.decode(moved.getOrDefault(
                                     "requests/" + governed.token + "/" + used + ".cbor", new byte[0]))
                             .approvedBy());
+            assertEquals("ferrohsm-archive-attachments 1\n", new String(moved.get("format"), UTF_8));
             assertEquals("old", new String(moved.get("receipts/tsa-0123abcd/" + old.getFileName()), UTF_8));
             assertFalse(Files.exists(old));
             assertTrue(Files.exists(recent));
