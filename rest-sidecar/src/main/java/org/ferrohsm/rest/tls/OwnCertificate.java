@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
+import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,19 +49,28 @@ final class OwnCertificate {
             ca = ServiceCa.create(now);
             // Files of those names may be the operator's. This CA is then forgotten, and its certificate not renewed.
             if (Files.notExists(caFile) && Files.notExists(caKeyFile)) {
-                ServerCertificate.writePrivately(
-                        caKeyFile, Pem.write("PRIVATE KEY", ca.key().getEncoded()));
-                publish(caFile, ca.pem());
+                publishPair(caFile, ca.pem(), caKeyFile, ca.key());
             }
         }
         KeyPair pair = ServiceCa.newPair();
         Set<GeneralName> names = Stream.of(host, "localhost", "127.0.0.1", "::1")
                 .map(ServiceCa::name)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
-        String chain = ca.issue(pair.getPublic(), names, now);
-        ServerCertificate.writePrivately(
-                keyFile, Pem.write("PRIVATE KEY", pair.getPrivate().getEncoded()));
-        publish(certificateFile, chain);
+        publishPair(certificateFile, ca.issue(pair.getPublic(), names, now), keyFile, pair.getPrivate());
+    }
+
+    /** Finishes a {@link #create} that has ended between a key and its certificate. */
+    void recover() throws GeneralSecurityException, IOException {
+        recover(caFile, caKeyFile);
+        recover(certificateFile, keyFile);
+    }
+
+    private static void recover(Path file, Path keyFile) throws GeneralSecurityException, IOException {
+        if (Files.notExists(file) && Files.exists(keyFile) && Files.exists(draftOf(file))) {
+            // This fails if somebody has put another key there since.
+            PemKeys.read(keyFile, first(draftOf(file)).getPublicKey());
+            publishDraft(file);
+        }
     }
 
     /**
@@ -89,10 +99,30 @@ final class OwnCertificate {
 
     /** Empty if the CA is the operator's. */
     private Optional<ServiceCa> load() throws GeneralSecurityException, IOException {
-        X509Certificate ca = PemBlock.certificates(Files.readAllBytes(caFile)).get(0);
+        X509Certificate ca = first(caFile);
         return ServiceCa.isIssuerOf(ca)
                 ? Optional.of(new ServiceCa(ca, PemKeys.read(caKeyFile, ca.getPublicKey())))
                 : Optional.empty();
+    }
+
+    private static X509Certificate first(Path file) throws GeneralSecurityException, IOException {
+        return PemBlock.certificates(Files.readAllBytes(file)).get(0);
+    }
+
+    /** The certificate is on the disk before its key, under a name that no client is given. So a crash never leaves the key alone. */
+    private static void publishPair(Path file, String certificates, Path keyFile, PrivateKey key) throws IOException {
+        publish(draftOf(file), certificates);
+        ServerCertificate.writePrivately(keyFile, Pem.write("PRIVATE KEY", key.getEncoded()));
+        publishDraft(file);
+    }
+
+    private static Path draftOf(Path file) {
+        return file.resolveSibling("." + file.getFileName() + ".new");
+    }
+
+    private static void publishDraft(Path file) throws IOException {
+        Durable.move(draftOf(file), file);
+        Durable.sync(file);
     }
 
     private static void publish(Path file, String text) throws IOException {

@@ -24,6 +24,7 @@ import javax.net.ssl.X509TrustManager;
 import org.ferrohsm.core.admin.FindingOperations.ServiceDeadline;
 import org.ferrohsm.core.admin.ServiceFiles;
 import org.ferrohsm.core.text.PemBlock;
+import org.ferrohsm.platform.Durable;
 import org.ferrohsm.rest.http.Causes;
 
 /** The files {@code tls.crt} and {@code tls.key}, which can be replaced while the service runs. */
@@ -61,10 +62,14 @@ public final class ServerCertificate {
 
     /** Issues a certificate from the service's own CA if there is neither a certificate nor a key. */
     public void createIfAbsent(String host, Instant now) throws IOException {
-        if (Files.exists(certificateFile) || Files.exists(keyFile)) {
+        if (Files.exists(certificateFile)) {
             return;
         }
         try {
+            own.recover();
+            if (Files.exists(keyFile)) {
+                return;
+            }
             Files.createDirectories(
                     keyFile.resolveSibling(""),
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
@@ -135,6 +140,7 @@ public final class ServerCertificate {
         Path draft = Files.createTempFile(file.resolveSibling(""), ".", ".new");
         try {
             Files.move(Files.writeString(draft, text, StandardOpenOption.SYNC), file, StandardCopyOption.ATOMIC_MOVE);
+            Durable.sync(file);
         } finally {
             Files.deleteIfExists(draft);
         }

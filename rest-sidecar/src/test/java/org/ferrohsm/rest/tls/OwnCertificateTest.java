@@ -23,6 +23,8 @@ import java.util.Set;
 import org.ferrohsm.core.text.PemBlock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OwnCertificateTest {
     private static final Instant START = Instant.parse("2027-01-01T00:00:00Z");
@@ -74,6 +76,31 @@ class OwnCertificateTest {
                         IOException.class, () -> server.renewIfDue(HOST, START.plus(Duration.ofDays(300))))
                 .getMessage());
         assertTrue(said.contains("is not the CA that has issued it"), said);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {".ca.crt.new", ".ca.crt.new ca.key", "ca.crt ca.key .tls.crt.new", "ca.crt ca.key .tls.crt.new tls.key"})
+    void a_first_start_that_crashed_is_finished_by_the_next_with_the_ca_whose_key_it_has_left(
+            String left, @TempDir Path crashed) throws Exception {
+        started(folder);
+        for (String file : left.split(" ", -1)) {
+            Files.copy(folder.resolve(file.replaceAll("^\\.|\\.new$", "")), crashed.resolve(file));
+        }
+        ServerCertificate server = started(crashed);
+        assertTrue(server.loadIfChanged().isPresent());
+        X509Certificate ca = first(crashed.resolve("ca.crt"));
+        assertEquals(left.contains("ca.key"), ca.equals(first(folder.resolve("ca.crt"))));
+        Instant later = START.plus(Duration.ofDays(400));
+        server.renewIfDue(HOST, later);
+        assertTrusted(ca, server.read(), later);
+    }
+
+    @Test
+    void an_operators_key_that_has_no_certificate_yet_is_not_replaced() throws Exception {
+        Path key = Files.writeString(folder.resolve("tls.key"), "mine");
+        assertThrows(IOException.class, started(folder)::loadIfChanged);
+        assertEquals("mine", Files.readString(key));
     }
 
     @Test
