@@ -157,7 +157,7 @@ public final class WebServer implements AutoCloseable {
             public boolean handle(Request request, Response response, Callback done) throws IOException {
                 Connection connection = request.getConnectionMetaData().getConnection();
                 long requested = request.getBeginNanoTime();
-                response.write(true, answer(request, response, application), done);
+                answer(request, response, application, done);
                 busy.awaitNext(connection, requested);
                 return true;
             }
@@ -169,24 +169,28 @@ public final class WebServer implements AutoCloseable {
         }
     }
 
-    /** Runs the route, and writes all but the end of its answer. The request counts for its client until then. */
-    private ByteBuffer answer(Request request, Response response, Function<Exchange, Reply> application)
+    /** Runs the route, and writes its answer. The request counts for its client until only the end of that is left. */
+    private void answer(Request request, Response response, Function<Exchange, Reply> application, Callback done)
             throws IOException {
         Connection connection = request.getConnectionMetaData().getConnection();
         Exchange exchange = new Exchange(request, account, client -> waiting.busy(connection, client));
         // Time that the service takes is not the caller's fault. Reads and writes still time out.
         request.addIdleTimeoutListener(timeout -> false);
+        boolean hasUnreadBody;
+        ByteBuffer end;
         try {
             Reply reply = application.apply(exchange);
             exchange.routeReturned();
-            if (!request.consumeAvailable() || waiting.mustClose(connection)) {
+            hasUnreadBody = !request.consumeAvailable();
+            if (hasUnreadBody || waiting.mustClose(connection)) {
                 reply.header("Connection", "close");
             }
-            return new ReplyWriter(response, exchange.memory(), exchange.admission()).writeUpToEnd(reply);
+            end = new ReplyWriter(response, exchange.memory(), exchange.admission()).writeUpToEnd(reply);
         } finally {
             exchange.answered();
             waiting.answered(connection);
         }
+        response.write(true, end, hasUnreadBody ? LingeringClose.before(done, request) : done);
     }
 
     /** Closes the connections that are taking too long to send a request. */
