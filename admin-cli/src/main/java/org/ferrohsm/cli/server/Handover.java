@@ -150,7 +150,8 @@ record Handover(ServerSystem system, HsmConfig config, InitState state) {
                     auditor.resolve("first.checkpoint"), checkpoint.note().getBytes(UTF_8));
         }
         Disk.filesAndLinks(config.values().path(ConfigKey.SERVE_FOLDER).resolve(AUTHORITY))
-                .forEach(file -> Disk.writePublic(folder().resolve(AUTHORITY), accounts.read(file, Layout.SERVICE_USER)));
+                .forEach(file ->
+                        Disk.writePublic(folder().resolve(AUTHORITY), accounts.read(file, Layout.SERVICE_USER)));
         Disk.writeSecret(
                 folder().resolve(README),
                 TEXT.formatted(config.value(ConfigKey.SERVE_URL)).getBytes(UTF_8));
@@ -184,6 +185,7 @@ record Handover(ServerSystem system, HsmConfig config, InitState state) {
                 .clear(Item.HANDOVER, Item.WRITTEN, Item.AUDIT_KEYS, Item.TAKEN)
                 .save();
         return (keys.isEmpty() ? "" : "The log's verification key is deleted here. ")
-                + folder + (parts.isEmpty() ? " is no longer on this machine." : " is deleted.");
+                + folder
+                + (parts.isEmpty() ? " is no longer on this machine." : " is deleted.");
     }
 }

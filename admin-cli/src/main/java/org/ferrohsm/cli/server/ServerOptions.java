@@ -124,8 +124,7 @@ final class ServerOptions {
 
     @Option(
             names = "--taken",
-            description =
-                    "says that this folder has been copied to its keepers, or that its disk has left the machine")
+            description = "says that this folder has been copied to its keepers, or that its disk has left the machine")
     boolean taken;
 
     @Option(names = "--dry-run", description = "shows the plan, and changes nothing")

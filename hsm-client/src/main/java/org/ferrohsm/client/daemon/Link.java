@@ -4,6 +4,7 @@ package org.ferrohsm.client.daemon;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.SocketTimeoutException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -14,6 +15,7 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.ferrohsm.platform.Interrupts;
 import org.ferrohsm.wire.Backoff;
@@ -53,6 +55,15 @@ final class Link implements AutoCloseable {
                 Thread.currentThread().interrupt();
             }
         }
+    }
+
+    /** The message for sockets to none of which a connection could be made. */
+    static String unreachable(List<Path> sockets, List<IOException> failures) {
+        // Java reports EACCES as a BindException, even from connect.
+        String advice = failures.stream().anyMatch(BindException.class::isInstance)
+                ? "permission denied. Add this account to the socket's group, then log in again or restart the service"
+                : "start it (ferrohsm daemon), set its socket with daemon.socket or FERROHSM_SOCKET, or set mode = embedded";
+        return "no daemon answers at " + sockets + ": " + advice;
     }
 
     /** Writes all that is left in {@code bytes}. */

@@ -5,6 +5,7 @@ package org.ferrohsm.client.daemon;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.wire.Call;
@@ -60,14 +61,16 @@ public final class RelayConnection implements AutoCloseable {
     }
 
     private static Link connect(List<Path> sockets) throws IOException {
-        IOException none = new IOException("no daemon answers at " + sockets);
+        List<IOException> failures = new ArrayList<>();
         for (Path socket : sockets) {
             try {
                 return Link.connect(socket);
             } catch (IOException e) {
-                none.addSuppressed(e);
+                failures.add(e);
             }
         }
+        IOException none = new IOException(Link.unreachable(sockets, failures));
+        failures.forEach(none::addSuppressed);
         throw none;
     }
 

@@ -3,7 +3,6 @@
 package org.ferrohsm.client.daemon;
 
 import java.io.IOException;
-import java.net.BindException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -293,11 +292,7 @@ final class SocketTransport implements Transport {
                 failures.add(e);
             }
         }
-        // Java reports EACCES as a BindException, even from connect.
-        String advice = failures.stream().anyMatch(BindException.class::isInstance)
-                ? "permission denied. Add this account to the socket's group, then log in again or restart the service"
-                : "start it (ferrohsm daemon), set its socket with daemon.socket or FERROHSM_SOCKET, or set mode = embedded";
-        HsmException away = Fault.DEVICE_REMOVED.because("no daemon answers at " + sockets + ": " + advice);
+        HsmException away = Fault.DEVICE_REMOVED.because(Link.unreachable(sockets, failures));
         failures.forEach(away::addSuppressed);
         throw away;
     }

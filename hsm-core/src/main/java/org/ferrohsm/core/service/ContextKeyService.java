@@ -12,7 +12,6 @@ import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.mechanism.parameter.GcmParameters;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
 import org.ferrohsm.core.session.Session;
@@ -35,6 +34,8 @@ public record ContextKeyService(Gate gate, Engines engines) {
     /** A key as the gate is to see it. */
     private record Unrestricted(HsmObject key) {}
 
+    private record Admitted(HsmObject key, Mechanism mechanism, Lease lease) {}
+
     /** The SubjectPublicKeyInfo of an Ed25519 key for a context. */
     public static byte[] publicKey(HsmObject key, byte[] context) {
         try (HsmObject derived = ContextKeys.derive(key, context)) {
@@ -44,19 +45,13 @@ public record ContextKeyService(Gate gate, Engines engines) {
 
     /** Encrypts with AES-GCM, and returns the nonce followed by the ciphertext. A convergent nonce depends on the message alone. */
     public byte[] encrypt(Use use, MessageParameters gcm, byte[] associated, boolean isConvergent) {
-        HsmObject key = open(use);
-        Mechanism mechanism = gate.mechanism(use.session, use.call.type());
-        Lease lease = gate.admit(
-                use.session,
-                AuditAction.ENCRYPT,
-                unrestricted(key),
-                new MechanismCall(Ckm.CKM_AES_GCM, gcm),
-                Cka.CKA_ENCRYPT);
+        Admitted admitted = admit(use, AuditAction.ENCRYPT, new MechanismCall(Ckm.CKM_AES_GCM, gcm), Cka.CKA_ENCRYPT);
         int length = gcm.nonce().length;
-        return run(use, lease, key, associated, derived -> {
-            byte[] nonce =
-                    isConvergent ? ContextKeys.nonce(key, use.context, associated, use.input, length) : random(length);
-            byte[] text = Objects.requireNonNull(mechanism.encryptor())
+        return run(use, admitted.lease, admitted.key, associated, derived -> {
+            byte[] nonce = isConvergent
+                    ? ContextKeys.nonce(admitted.key, use.context, associated, use.input, length)
+                    : random(length);
+            byte[] text = Objects.requireNonNull(admitted.mechanism.encryptor())
                     .open(derived, new GcmParameters(nonce, associated, gcm.tagBits()))
                     .finish(use.input, 0, use.input.length);
             return ByteBuffer.allocate(length + text.length)
@@ -68,25 +63,21 @@ public record ContextKeyService(Gate gate, Engines engines) {
 
     /** Decrypts; {@code associated} is also among the call's parameters. */
     public byte[] decrypt(Use use, byte[] associated) {
-        HsmObject key = open(use);
-        Mechanism mechanism = gate.mechanism(use.session, use.call.type());
-        Lease lease = gate.admit(use.session, AuditAction.DECRYPT, unrestricted(key), use.call, Cka.CKA_DECRYPT);
+        Admitted admitted = admit(use, AuditAction.DECRYPT, use.call, Cka.CKA_DECRYPT);
         return run(
                 use,
-                lease,
-                key,
+                admitted.lease,
+                admitted.key,
                 associated,
-                derived -> Objects.requireNonNull(mechanism.decryptor())
+                derived -> Objects.requireNonNull(admitted.mechanism.decryptor())
                         .open(derived, use.call.parameters())
                         .finish(use.input, 0, use.input.length));
     }
 
     public byte[] sign(Use use) {
-        HsmObject key = open(use);
-        Mechanism mechanism = gate.mechanism(use.session, use.call.type());
-        Lease lease = gate.admit(use.session, AuditAction.SIGN, unrestricted(key), use.call, Cka.CKA_SIGN);
-        return run(use, lease, key, new byte[0], derived -> {
-            Signer signer = Objects.requireNonNull(mechanism.signer()).open(derived, use.call.parameters());
+        Admitted admitted = admit(use, AuditAction.SIGN, use.call, Cka.CKA_SIGN);
+        return run(use, admitted.lease, admitted.key, new byte[0], derived -> {
+            Signer signer = Objects.requireNonNull(admitted.mechanism.signer()).open(derived, use.call.parameters());
             signer.update(use.input, 0, use.input.length);
             return signer.sign();
         });
@@ -94,12 +85,11 @@ public record ContextKeyService(Gate gate, Engines engines) {
 
     /** Verifies a signature, or fails. The handle is the public key's, but deriving needs {@code privateKey}. */
     public void verify(Use use, HsmObject privateKey, byte[] signature) {
-        HsmObject key = open(use);
-        Mechanism mechanism = gate.mechanism(use.session, use.call.type());
-        Lease lease = gate.admit(use.session, AuditAction.VERIFY, unrestricted(key), use.call, Cka.CKA_VERIFY);
-        run(use, lease, privateKey, signature, derived -> {
+        Admitted admitted = admit(use, AuditAction.VERIFY, use.call, Cka.CKA_VERIFY);
+        run(use, admitted.lease, privateKey, signature, derived -> {
             try (HsmObject half = ContextKeys.publicHalf(derived)) {
-                Verifier verifier = Objects.requireNonNull(mechanism.verifier()).open(half, use.call.parameters());
+                Verifier verifier =
+                        Objects.requireNonNull(admitted.mechanism.verifier()).open(half, use.call.parameters());
                 verifier.update(use.input, 0, use.input.length);
                 verifier.verify(signature);
                 return new byte[0];
@@ -107,8 +97,10 @@ public record ContextKeyService(Gate gate, Engines engines) {
         });
     }
 
-    private static HsmObject open(Use use) {
-        return use.session.access().open(use.handle, Fault.KEY_HANDLE_INVALID);
+    private Admitted admit(Use use, AuditAction action, MechanismCall call, long usage) {
+        HsmObject key = use.session.access().open(use.handle, Fault.KEY_HANDLE_INVALID);
+        Mechanism mechanism = gate.mechanism(use.session, use.call.type());
+        return new Admitted(key, mechanism, gate.admit(use.session, action, unrestricted(key), call, usage));
     }
 
     /** The key's allowed mechanisms keep programs from using it without a context. */
@@ -125,13 +117,11 @@ public record ContextKeyService(Gate gate, Engines engines) {
         lease.bindAssociated(
                 Binding.of("context").with(use.context).with(companion).bytes());
         lease.bind(use.input);
-        byte[] result;
-        try (HsmObject derived = ContextKeys.derive(base, use.context)) {
-            result = work.apply(derived);
-        } catch (HsmException e) {
-            lease.failed(e.fault());
-            throw e;
-        }
+        byte[] result = KeyUse.computed(lease, () -> {
+            try (HsmObject derived = ContextKeys.derive(base, use.context)) {
+                return work.apply(derived);
+            }
+        });
         try {
             lease.used();
         } catch (RuntimeException e) {

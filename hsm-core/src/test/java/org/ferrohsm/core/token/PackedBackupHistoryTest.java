@@ -28,7 +28,8 @@ class PackedBackupHistoryTest {
                 List<String> unpacked = BackupHistory.having(tx, new UUID(0, 0));
                 tx.putEntry(Scopes.STORE, "backups/packed", later);
                 BackupHistory.pack(tx);
-                assertArrayEquals(later, tx.entry(Scopes.STORE, "backups/packed").orElseThrow());
+                assertArrayEquals(
+                        later, tx.entry(Scopes.STORE, "backups/packed").orElseThrow());
                 assertEquals(unpacked, BackupHistory.having(tx, new UUID(0, 0)));
                 return true;
             });

@@ -80,7 +80,12 @@ class OwnCertificateTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {".ca.crt.new", ".ca.crt.new ca.key", "ca.crt ca.key .tls.crt.new", "ca.crt ca.key .tls.crt.new tls.key"})
+            strings = {
+                ".ca.crt.new",
+                ".ca.crt.new ca.key",
+                "ca.crt ca.key .tls.crt.new",
+                "ca.crt ca.key .tls.crt.new tls.key"
+            })
     void a_first_start_that_crashed_is_finished_by_the_next_with_the_ca_whose_key_it_has_left(
             String left, @TempDir Path crashed) throws Exception {
         started(folder);

@@ -67,7 +67,7 @@ public record TpmEvidence(String tcti, String pcrs) implements EvidenceSource {
         try (TpmTools tpm = new TpmTools(tcti)) {
             createKey(tpm);
             tpm.run("readpublic -c key -f der -o key.der");
-            PcrValues values = read(tpm);
+            PcrValues values = tpm.readPcrs(pcrs);
             boolean software = new String(tpm.run("getcap properties-fixed"), UTF_8).contains(SOFTWARE_VENDOR);
             Enrolment enrolment =
                     new Enrolment(EvidenceKind.TPM, KmsClient.base64(tpm.read("key.der")), values.selected(), software);
@@ -102,14 +102,10 @@ public record TpmEvidence(String tcti, String pcrs) implements EvidenceSource {
 
     private PcrValues read() {
         try (TpmTools tpm = new TpmTools(tcti)) {
-            return read(tpm);
+            return tpm.readPcrs(pcrs);
         } catch (IOException e) {
             throw TpmTools.fileFailure(e);
         }
-    }
-
-    private PcrValues read(TpmTools tpm) {
-        return PcrValues.parse(pcrs, new String(tpm.run("pcrread"), UTF_8));
     }
 
     /** The endorsement seed always gives the same key. It is restricted, so it signs no quote that a program has made up. */

@@ -4,7 +4,6 @@ package org.ferrohsm.core.seal.provider;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -53,7 +52,7 @@ final class TpmProvider implements SealProvider {
         try (TpmTools tpm = new TpmTools(tcti)) {
             byte[] parent = createParent(tpm);
             if (!pcrs.isEmpty()) {
-                readPcrs(tpm).defect().ifPresent(defect -> {
+                tpm.readPcrs(pcrs).defect().ifPresent(defect -> {
                     throw Fault.ACTION_PROHIBITED.because(defect);
                 });
                 loadPolicyKey(tpm);
@@ -94,15 +93,10 @@ final class TpmProvider implements SealProvider {
             return List.of();
         }
         try (TpmTools tpm = new TpmTools(tcti)) {
-            return readPcrs(tpm).warnings();
+            return tpm.readPcrs(pcrs).warnings();
         } catch (IOException e) {
             throw TpmTools.fileFailure(e);
         }
-    }
-
-    /** Reads all banks, because the tool's answer for one that is not active depends on its version. */
-    private PcrValues readPcrs(TpmTools tpm) {
-        return PcrValues.parse(pcrs, new String(tpm.run("pcrread"), StandardCharsets.US_ASCII));
     }
 
     private SecretBytes unseal(TpmTools tpm, ByteBuffer in) throws IOException {
@@ -139,7 +133,7 @@ final class TpmProvider implements SealProvider {
 
     private String digestArgument(TpmTools tpm) {
         return pcrs.split(",", -1).length > MAX_PCRS_WITHOUT_DIGEST
-                ? " " + HexFormat.of().formatHex(readPcrs(tpm).selected().digest())
+                ? " " + HexFormat.of().formatHex(tpm.readPcrs(pcrs).selected().digest())
                 : "";
     }
 

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.seal.provider;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +49,11 @@ final class TpmTools implements AutoCloseable {
         ProcessBuilder program = new ProcessBuilder(("tpm2_" + command).split(" ", -1)).directory(folder.toFile());
         program.environment().put("TPM2TOOLS_TCTI", tcti);
         return ProgramRun.of(program, input, "install tpm2-tools");
+    }
+
+    /** Reads all banks, because the tool's answer for one that is not active depends on its version. */
+    PcrValues readPcrs(String selection) {
+        return PcrValues.parse(selection, new String(run("pcrread"), US_ASCII));
     }
 
     byte[] read(String file) throws IOException {
