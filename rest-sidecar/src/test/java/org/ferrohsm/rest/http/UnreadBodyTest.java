@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -48,7 +49,7 @@ class UnreadBodyTest {
                 WebServer server = new WebServer(4)) {
             int port = server.listen(URI.create("http://127.0.0.1:0"), null, false);
             server.start(call -> Reply.empty(413));
-            client.connect(new InetSocketAddress("127.0.0.1", port));
+            client.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
             assertRefused(client, 1);
         }
     }
