@@ -101,10 +101,8 @@ final class Additions {
         if (!secret.holdsSecret()) {
             throw Fault.TEMPLATE_INCONSISTENT.because("a version must be a private or secret key");
         }
-        // A preview leaves no record, so it must not confirm a guess of a held password.
         Optional<Version> present = key.versions().stream()
-                .filter(version -> !KmipKey.mayBePassword(version.key().attributes()))
-                .filter(version -> ValueIndex.haveSameValue(version.key(), secret))
+                .filter(version -> isPresentAs(version, secret))
                 .reduce((older, newer) -> newer);
         if (present.filter(version -> SharedKey.is(version.key().attributes())).isPresent()) {
             throw Fault.TEMPLATE_INCONSISTENT.because(
@@ -139,7 +137,7 @@ final class Additions {
             throw Fault.KEY_HANDLE_INVALID.because("only a private or secret session key can be kept");
         }
         Optional<Version> present = key.current()
-                .filter(version -> ValueIndex.haveSameValue(version.key(), source)
+                .filter(version -> isPresentAs(version, source)
                         && differences(version, source).isEmpty());
         // A program that is run again after the approval has the same key in another session object.
         PrivateRows keyed = new PrivateRows(draft.session.access().keys(), draft.named.random());
@@ -151,6 +149,11 @@ final class Additions {
         if (!change.chain().isEmpty()) {
             Certificates.certify(draft, step.object(), change.chain());
         }
+    }
+
+    /** A preview leaves no record, so it must not confirm a guess of a held password. */
+    private static boolean isPresentAs(Version version, HsmObject secret) {
+        return !KmipKey.mayBePassword(version.key().attributes()) && ValueIndex.haveSameValue(version.key(), secret);
     }
 
     private HsmObject copy(Material material, HsmObject source) {

@@ -30,6 +30,7 @@ import org.ferrohsm.crypto.mechanism.family.PrivateKeyFile;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.crypto.object.KeyStatus;
+import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.crypto.object.VersionId;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.HostJce;
@@ -147,12 +148,19 @@ public record KeyLookup(NamedKeys named, Session session) {
                             session.access(), places.stream().map(built::get).toList());
             List<List<HsmObject>> all = new ArrayList<>(Collections.nCopies(templates.size(), List.of()));
             for (int i = 0; i < places.size(); i++) {
-                all.set(places.get(i), seen(found.get(i)));
+                all.set(places.get(i), withoutPasswords(seen(found.get(i))));
             }
             return all;
         } finally {
             built.values().forEach(HsmObject::close);
         }
+    }
+
+    /** A lookup leaves no record, so it must not confirm a guess of a held password. */
+    private static List<HsmObject> withoutPasswords(List<HsmObject> objects) {
+        return objects.stream()
+                .filter(object -> !KmipKey.mayBePassword(object.attributes()))
+                .toList();
     }
 
     private static boolean isKeyOrCertificate(HsmObject object) {

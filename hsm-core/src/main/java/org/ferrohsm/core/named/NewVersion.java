@@ -54,6 +54,12 @@ final class NewVersion {
      * @param takesId false if the caller has chosen the CKA_ID
      */
     void recognise(HsmObject secret, boolean takesId, boolean replacing) {
+        // A preview leaves no record, so it must not confirm a guess of a held password.
+        if (draft.isPreview
+                && draft.named.copiesOf(draft.session, secret).stream()
+                        .anyMatch(copy -> KmipKey.mayBePassword(copy.attributes()))) {
+            return;
+        }
         past = draft.named.guard().past(draft.session.access(), secret);
         if (past.keys().isEmpty()) {
             return;

@@ -135,7 +135,8 @@ public interface NamedKeyOperations {
 
     /**
      * For each template of C_CreateObject, the stored keys or certificates of its class that have the same value, whatever their
-     * label and state. The list is empty for other objects, and for templates that the token would refuse.
+     * label and state. The list is empty for other objects, and for templates that the token would refuse. It never has a
+     * secret that a KMIP client has registered, which may be a password.
      */
     List<List<Found>> locate(long session, List<Template> objects);
 
