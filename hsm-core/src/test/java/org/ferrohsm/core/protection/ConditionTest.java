@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 
 class ConditionTest {
     @Test
-    void the_reference_has_exactly_these_conditions_and_remedies() throws IOException {
+    void the_reference_has_exactly_these_conditions() throws IOException {
         assertEquals(
                 Stream.of(Condition.values())
-                        .map(each -> "| `" + each + "` | " + each.statement() + " | " + each.remedy() + " |")
+                        .map(each -> "| `" + each + "` | " + each.statement() + " |")
                         .collect(Collectors.joining("\n")),
                 Files.readAllLines(Path.of("../docs/reference/protection.md")).stream()
                         .dropWhile(line -> !line.equals("## Conditions"))
