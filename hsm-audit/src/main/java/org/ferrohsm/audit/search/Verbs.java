@@ -5,6 +5,7 @@ package org.ferrohsm.audit.search;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.ferrohsm.audit.record.AuditAction;
 
 /** What each operation is called. In a phrase, {@code {key}} stands for the key, and other names in braces for details. */
 final class Verbs {
@@ -118,7 +119,12 @@ final class Verbs {
         if (entry.storesResult()) {
             return new Verb("stored the new key {key}", "store the new key {key}");
         }
-        return recorded(entry.isLease() ? entry.action() : entry.event().operation());
+        String operation = entry.isLease() ? entry.action() : entry.event().operation();
+        // Copies that are not stored share one lease, which names none of them.
+        if (entry.isLease() && operation.equals(AuditAction.OBJECT_COPY.name()) && entry.objects().isEmpty()) {
+            return new Verb("made a session copy of an object", "make a session copy of an object");
+        }
+        return recorded(operation);
     }
 
     /** The phrase after "asked to". */

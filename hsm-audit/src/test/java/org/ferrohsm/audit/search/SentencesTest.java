@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.log.AuditExport;
 import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.admin.AuditEvents.Event;
 import org.ferrohsm.core.admin.AuditEvents.EventFilter;
 import org.ferrohsm.core.admin.AuditEvents.Gap;
@@ -116,6 +117,20 @@ class SentencesTest {
                         "eve signed with release (not counted yet, at most 100,000 times)"),
                 sentences(RELEASE.withTopic(Topic.USES)));
         assertEquals(2, events(RELEASE.withOutcome(Outcome.FAILED)).size());
+    }
+
+    @Test
+    void copies_that_are_not_stored_are_called_session_copies() {
+        long lease = log.add(copying(AuditAction.KEY_USE_OPEN).detail("uses", 100_000));
+        log.add(copying(AuditAction.KEY_USE_CLOSE).detail("lease", lease).detail("uses", 2));
+
+        assertEquals(
+                List.of("ann made a session copy of an object 2 times"),
+                sentences(EventFilter.ALL.withTopic(Topic.USES)));
+    }
+
+    private static AuditEvent.Builder copying(AuditAction part) {
+        return by("ann", part, 0).object(WrittenLog.TOKEN, 0).detail("operation", "OBJECT_COPY");
     }
 
     @Test
