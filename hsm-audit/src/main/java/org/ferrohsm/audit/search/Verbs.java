@@ -121,7 +121,9 @@ final class Verbs {
         }
         String operation = entry.isLease() ? entry.action() : entry.event().operation();
         // Copies that are not stored share one lease, which names none of them.
-        if (entry.isLease() && operation.equals(AuditAction.OBJECT_COPY.name()) && entry.objects().isEmpty()) {
+        if (entry.isLease()
+                && operation.equals(AuditAction.OBJECT_COPY.name())
+                && entry.objects().isEmpty()) {
             return new Verb("made a session copy of an object", "make a session copy of an object");
         }
         return recorded(operation);
