@@ -24,7 +24,6 @@ import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.OutputFormat;
 import org.ferrohsm.cli.output.TextOutput;
 import org.ferrohsm.core.admin.EventFormat;
-import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.maintenance.AuditService;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -180,9 +179,9 @@ public final class AuditShow extends Verb {
     /** A record with its mechanism's name. */
     static Map<String, Object> view(AuditRecord record) {
         Map<String, Object> view = new LinkedHashMap<>(record.view());
-        if (view.get("mechanism") instanceof Long type) {
-            view.put("mechanism", Ckm.name(type));
-        }
+        record.event()
+                .mechanismName()
+                .ifPresentOrElse(name -> view.put("mechanism", name), () -> view.remove("mechanism"));
         return view;
     }
 

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +67,15 @@ public record AuditEvent(
     /** Whether this is about {@code action}. */
     public boolean is(AuditAction action) {
         return operation.equals(action.name());
+    }
+
+    /** The mechanism's name, if there is one. Some records say 0 for none, which is also the number of RSA's key generation. */
+    public Optional<String> mechanismName() {
+        String generate = AuditAction.KEY_GENERATE.name();
+        boolean generates = operation.equals(generate) || generate.equals(detail.get("operation"));
+        return Optional.ofNullable(mechanism)
+                .filter(type -> type != 0 || generates)
+                .map(Ckm::name);
     }
 
     /** The same event with another number in its detail. */

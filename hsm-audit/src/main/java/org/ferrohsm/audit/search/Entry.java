@@ -22,7 +22,6 @@ import org.ferrohsm.core.admin.AuditEvents.Topic;
 import org.ferrohsm.core.admin.ServiceOperations.RecordDetail;
 import org.ferrohsm.core.admin.ServiceOperations.RecordInfo;
 import org.ferrohsm.core.admin.WebhookOperations.NoticeType;
-import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.store.api.AuditRow;
 import org.jspecify.annotations.Nullable;
@@ -315,8 +314,7 @@ record Entry(long seq, byte[] encoded, long time, @Nullable UUID boot, byte[] pr
         List<RecordDetail> details = new ArrayList<>();
         event.detail().forEach((name, value) -> details.add(new RecordDetail(name, value.toString())));
         Optional.ofNullable(event.object()).ifPresent(id -> details.add(new RecordDetail("object", id.toString())));
-        Optional.ofNullable(event.mechanism())
-                .ifPresent(type -> details.add(new RecordDetail("mechanism", Ckm.name(type))));
+        event.mechanismName().ifPresent(name -> details.add(new RecordDetail("mechanism", name)));
         return new RecordInfo(
                 seq, time, event.operation(), event.result(), Objects.toString(event.actor(), ""), details);
     }

@@ -15,6 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import net.jqwik.api.ForAll;
@@ -64,6 +65,24 @@ class AuditRecordTest {
         assertEquals(70_000, read.event().number("uses").orElseThrow());
         assertEquals("caf\u00e9", read.event().text("reason").orElseThrow());
         assertArrayEquals(AuditFixture.hash(0x44), read.previous());
+    }
+
+    @Test
+    void the_mechanism_0_has_a_name_only_where_a_key_is_generated() {
+        Optional<String> rsa = Optional.of("CKM_RSA_PKCS_KEY_PAIR_GEN");
+        assertEquals(
+                rsa,
+                AuditEvent.of(AuditAction.KEY_GENERATE).mechanism(0).build().mechanismName());
+        assertEquals(rsa, lease(AuditAction.KEY_GENERATE, 0).mechanismName());
+        assertEquals(Optional.empty(), lease(AuditAction.OBJECT_COPY, 0).mechanismName());
+        assertEquals(Optional.of("CKM_RSA_PKCS"), lease(AuditAction.SIGN, 1).mechanismName());
+    }
+
+    private static AuditEvent lease(AuditAction action, long mechanism) {
+        return AuditEvent.of(AuditAction.KEY_USE_OPEN)
+                .detail("operation", action.name())
+                .mechanism(mechanism)
+                .build();
     }
 
     @Test
