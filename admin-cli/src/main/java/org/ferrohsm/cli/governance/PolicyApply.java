@@ -65,7 +65,7 @@ public final class PolicyApply extends Verb {
             invocation
                     .output()
                     .statement(
-                            "Version " + version + " of the policy is in force for the token with " + token.described()
+                            "Revision " + version + " of the policy is in force for the token with " + token.described()
                                     + ".",
                             Map.of("version", version));
         }

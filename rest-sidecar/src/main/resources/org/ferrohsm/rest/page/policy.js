@@ -16,7 +16,7 @@ const CHANGES = 50;
 
 /** @param {Policy} policy */
 const rules = policy => [
-  policy.warnings.map(warning => note('pending', sentence(capital(warning)), '.')),
+  note('pending', policy.warnings.map(warning => h('div.item', sentence(capital(warning)), '.'))),
   ruleList(policy.rules),
   h('p.quiet.fine', 'Every rule that covers a call must be satisfied, so the strictest wins.'),
 ];
@@ -56,7 +56,7 @@ export async function policyPage(_me, _item, query) {
   const inForce = policy.version !== undefined;
   const guide = () => [empty('Nothing needs approval yet', 'A policy says who must agree before a key is used or destroyed. This command writes one from a few questions.'), command('ferrohsm setup')];
   return [
-    inForce ? heading(`Version ${policy.version} of the policy is in force`, 'It decides what programs can do with the keys, and who must agree.') : heading('No policy is in force'),
+    inForce ? heading(`Revision ${policy.version} of the policy is in force`, 'It decides what programs can do with the keys, and who must agree.') : heading('No policy is in force'),
     tabs('policy', query, 'tab', [['', 'Rules'], ['text', 'Text'], ['changes', 'Past changes']]),
     tab === 'changes' ? await changes() : (inForce ? (tab === 'text' ? text : rules) : guide)(policy),
   ];
