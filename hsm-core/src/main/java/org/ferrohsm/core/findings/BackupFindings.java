@@ -87,11 +87,12 @@ final class BackupFindings {
         examination
                 .warning(
                         FindingKind.UNSAVED_KEYS,
-                        "no backup has " + unsaved.keys() + (unsaved.keys() == 1 ? " key" : " keys")
+                        unsaved.keys() + (unsaved.keys() == 1 ? " key" : " keys")
                                 + unsaved.since()
                                         .filter(time -> time > 0)
                                         .map(time -> " made since " + Examination.moment(time))
                                         .orElse("")
+                                + (unsaved.keys() == 1 ? " is" : " are") + " in no backup"
                                 + (unsaved.ofKmipClients() == 0
                                         ? ""
                                         : "; KMIP clients made " + unsaved.ofKmipClients()))

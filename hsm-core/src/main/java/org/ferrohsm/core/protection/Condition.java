@@ -110,7 +110,7 @@ public enum Condition {
 
     /** Its gap without any name. */
     Gap inGeneral() {
-        return new Gap(toString(), "this condition fails: " + clause(statement), clause(remedy));
+        return new Gap(toString(), "this should be true, but is not: " + clause(statement), clause(remedy));
     }
 
     private static String clause(String sentence) {

@@ -84,7 +84,7 @@ class UnsavedKeysApiTest {
 
             assertMetric(app, "unsaved_keys 2.0");
             assertMetric(app, "unsaved_oldest_seconds 300.0");
-            assertTrue(app.get("system").body().contains("no backup has 2 keys made since"));
+            assertTrue(app.get("system").body().matches("(?s).*2 keys made since \\S+ are in no backup.*"));
         }
     }
 

@@ -142,7 +142,7 @@ class ProtectionTest {
                 amending(
                         ReleaseServer.ACCOUNTS + PASSKEYS,
                         "\"run-starter\": \"deny\", " + PASSKEYS,
-                        "ann, bob, eve could ask");
+                        "(ann, bob, eve) could ask");
             case EACH_USE ->
                 amending(PASSKEYS, "\"activation\": {\"uses\": 5}, " + PASSKEYS, "remove its \"activation\"");
             case OPERATIONS ->
