@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
 """Unmodified clients over HTTPS: curl, OpenSSL, SOPS, cosign, Spring Vault, hvac, node-vault, Vault itself and PyJWT."""
+import base64
 import json
 import os
 import signal
@@ -9,6 +10,9 @@ import subprocess
 
 import hvac
 import jwt
+from cryptography.hazmat.primitives.asymmetric import ec
+from cryptography.hazmat.primitives.hashes import SHA256
+from cryptography.hazmat.primitives.serialization import load_pem_public_key
 
 from machine import PROJECT, SO, Machine, b64, daemon_of, free_port, need, until
 
@@ -60,6 +64,12 @@ with Machine() as machine:
         transit.create_key(kind, key_type=kind)
         signature = transit.sign_data(kind, b64(b"hi"))["data"]["signature"]
         assert transit.verify_signed_data(kind, b64(b"hi"), signature=signature)["data"]["valid"]
+    for kind, scheme in ("mldsa-65", []), ("ecdsa-secp256k1", [ec.ECDSA(SHA256())]):
+        # hvac's create_key takes only Vault's own types.
+        vault.write_data("transit/keys/" + kind, data={"type": kind})
+        signature = transit.sign_data(kind, b64(b"hi"))["data"]["signature"]
+        public = vault.adapter.get("/v1/transit/export/public-key/" + kind, params={"format": "pem"})["data"]["keys"]["1"]
+        load_pem_public_key(public.encode()).verify(base64.b64decode(signature.removeprefix("vault:v1:")), b"hi", *scheme)
     transit.update_key_configuration("ed25519", deletion_allowed=True)
     transit.delete_key("ed25519")
     assert len(transit.generate_random_bytes(16, "hex")["data"]["random_bytes"]) == 32

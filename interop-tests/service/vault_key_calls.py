@@ -246,6 +246,9 @@ def public_keys(pair: Pair) -> None:
     pair.get("export/public-key/none")
     pair.get("export/unknown/ed25519")
     pair.get("export/public-key/plain", row=MISTAKE)
+    pair.get("export/public-key/same-ed25519?format=pem", row="format with export/public-key", only="/data/keys/1|/warnings")
+    for kind in "mldsa-44", "mldsa-65", "mldsa-87", "ecdsa-secp256k1":
+        pair.post("keys/" + kind, {"type": kind}, row="the types mldsa-* and ecdsa-secp256k1")
 
 
 def certificates(pair: Pair) -> None:
