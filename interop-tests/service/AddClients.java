@@ -20,7 +20,7 @@ public class AddClients {
             for (int i = 0; i < Integer.parseInt(arguments[1]); i++) {
                 String name = "build-" + i;
                 clients.put(session.handle(), new Client(name, List.of("olga"), List.of(Right.values()), List.of("*"), issuers, List.of()), false);
-                System.out.println(clients.createCredential(session.handle(), name, false, 1, Optional.empty()).secret());
+                System.out.println(clients.createCredential(session.handle(), name, false, 90, Optional.empty()).secret());
             }
         }
     }

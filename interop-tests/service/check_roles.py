@@ -124,6 +124,8 @@ def walk_the_menus():
                 expect(page.locator("main:not([aria-busy]) .tabs a[aria-current]")).to_have_text(tab)
             expect(page.locator("main .note.failed")).to_have_count(0)
     visit(bob, "keys", "It needs the right suspend", "roles-not-allowed")
+    visit(bob, "policy", "They make only bare signatures", "roles-policy")
+    visit(ann, "status", "Keys under a quorum", "roles-status")
 
 
 def tell_requests_apart():
@@ -169,9 +171,10 @@ def approve_a_set():
     machine.write("README", "An artifact that mentions checksums:\n" + checksums(files))
     bob.get_by_label("Choose files").set_input_files(machine.home / "README")
     see(bob, "3 of 3 files do not match")
-    machine.write("SHA256SUMS", checksums(files))
-    bob.get_by_label("Choose files").set_input_files(machine.home / "SHA256SUMS")
-    see(bob, "All 3 files match the checksums in")
+    for encoding in "utf-16", "utf-8":
+        (machine.home / encoding).write_text(checksums(files), encoding)
+        bob.get_by_label("Choose files").set_input_files(machine.home / encoding)
+        see(bob, re.compile(f"All 3 files match the checksums in.*{encoding}"))
     bob.get_by_label("Comment").fill(" Same as my own build ")
     press(bob, "Approve with passkey")
     see(bob, "Your vote has been recorded")
@@ -182,6 +185,7 @@ def approve_a_set():
     drop(ann, folder_of("dist", files))
     see(ann, "All 3 files match what you dropped")
     photograph(ann, "roles-set")
+    ann.set_viewport_size({"width": 1000, "height": 760})
     ann.set_viewport_size({"width": 1000, "height": ann.evaluate("document.documentElement.scrollHeight")})
     ann.screenshot(path=PICTURES / "approval.png")
     press(ann, "Approve with passkey")

@@ -110,7 +110,8 @@ final class PeopleFailures {
             return Optional.empty();
         }
         return Optional.of(Condition.SHARED_PIN.fails(
-                "an approver (" + Failure.some(unknown) + ") could ask under the shared user PIN, and then vote on that request",
+                "an approver (" + Failure.some(unknown)
+                        + ") could ask under the shared user PIN, and then vote on that request",
                 "list who may ask by name in " + PolicyFailures.asking(rules, use)
                         + ", such as \"accounts\": [\"client:ci\"], or record each approver's account"));
     }
