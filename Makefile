@@ -96,12 +96,13 @@ windows-packages: dist
 	@.ci/provision.sh cross
 	@scripts/cross/build.sh dist zip msi
 
-# The first build needs cargo already, or it leaves out the post-quantum engine.
-.PHONY: release release-deps
-release-deps:
+# A release starts afresh, because make, Maven and dist.sh keep the results of deleted files and of other flags, and Debian updates its
+# packages for Arm. What stays in target/cross is named after its version, or after its sources.
+.PHONY: release
+release:  ## makes target/release afresh: all packages, SBOMs, checksums; SIGNING_KEY, a key in a token, signs them
 	@.ci/provision.sh cross release
-
-release: release-deps deb cross-packages  ## makes target/release: all packages, SBOMs, checksums; SIGNING_KEY, a key in a token, signs them
+	@rm -rf dist $(BUILT) $(MAVEN_OUTPUT) target/cross/native target/cross/tools/debian-arm64
+	@$(MAKE) --no-print-directory deb cross-packages
 	@scripts/release.sh "$(CURDIR)/dist" "$(CURDIR)/target/release"
 
 # What runs afterwards is somebody's project, which has nothing but that repository.

@@ -3,11 +3,11 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # reproducible.sh RELEASE: builds the current commit again, in another folder and time zone, and compares the result with the
-# release in that folder. Both must be built with the same JDK and C compiler.
+# release in that folder. Both must be built with the same versions of Debian's packages and of conda-forge's JDK.
 set -euo pipefail
 release=$(realpath "$1")
 cd "$(dirname "$0")/.."
-git diff --quiet HEAD || { echo "Commit your changes first: the second build uses a clone." >&2; exit 2; }
+[ -z "$(git status --porcelain)" ] || { echo "Commit your changes and new files first: the second build uses a clone." >&2; exit 2; }
 work=$(mktemp -d)
 git clone -q . "$work/second build"
 TZ=Asia/Tokyo make -s -C "$work/second build" release SIGNING_KEY=

@@ -10,6 +10,8 @@ OPENSSL=$(sed -n '/^name = "openssl-src"/{n;s/.*+\(.*\)"/\1/p;}' scripts/cross/o
 
 cross=target/cross
 tools=$cross/tools
+# These builds take long, so a release keeps them. The name changes with all that they depend on.
+openssl_builds=$cross/openssl-$OPENSSL-zig-$ZIG-$(cksum <scripts/cross/openssl.sh | cut -d ' ' -f 1)
 # The processor that the packages for Linux are for.
 # shellcheck disable=SC2034 # for the caller
 machine=${MACHINE:-$(uname -m)}
@@ -80,7 +82,7 @@ arm_libraries() {
 
 # use_openssl TARGET: sets openssl, the folder of a static one
 use_openssl() {
-    openssl=$cross/openssl-$OPENSSL/$1
+    openssl=$openssl_builds/$1
     once "$tools/openssl-$OPENSSL" cargo vendor --quiet --locked --manifest-path scripts/cross/openssl-source/Cargo.toml "$tools/openssl-$OPENSSL"
     once "$openssl" scripts/cross/openssl.sh "$tools/openssl-$OPENSSL/openssl-src/openssl" "$1" "$openssl"
 }
@@ -90,7 +92,8 @@ library() {
     use_zig
     use_linux_jdk
     use_openssl "$2"
-    make -s -C pkcs11-native "$1" OUT="../$cross/native/$2" JAVA_HOME="../$linux_jdk" CC="zig cc -target $2" LDFLAGS=-s \
+    # The linker writes this time into a DLL. The commit's time would be out of date after a commit that changes no C code.
+    SOURCE_DATE_EPOCH=1 make -s -C pkcs11-native "$1" OUT="../$cross/native/$2" JAVA_HOME="../$linux_jdk" CC="zig cc -target $2" LDFLAGS=-s \
         CFLAGS="-g0 -isystem ../$openssl/include" OPENSSL="../$openssl/lib/libssl.a ../$openssl/lib/libcrypto.a" OPENSSL_PACKAGE=
 }
 
@@ -105,7 +108,7 @@ libraries() {
     echo 'void argon2id_ctx(void) {}' >"$argon2/stub.c"
     zig cc -target "$1" -O2 -shared -Wl,-soname,libargon2.so.1 "$argon2/stub.c" -o "$argon2/libargon2.so"
 
-    openssl=$cross/openssl-$OPENSSL/$1
+    openssl=$openssl_builds/$1
     [ $# != 1 ] || use_openssl "$1"
     # Without -dynamic, Zig links programs for musl statically, and they cannot load the TLS library.
     make -s -C pkcs11-native all OUT="../$cross/native/$1" JAVA_HOME="../$linux_jdk" CC="zig cc -target $1" LINK_TIME='-flto -fno-plt' \
