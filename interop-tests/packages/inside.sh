@@ -15,8 +15,10 @@ apt() { apt-get -qy "$@" >/apt.log 2>&1 || { cat /apt.log; return 1; }; }
 purge() { apt purge ferrohsm libferrohsm-pkcs11 libferrohsm-client libferrohsm-tls libferrohsm-java ferrohsm-runtime; }
 # generate LABEL: a command that creates a key through the library
 generate() { echo "pkcs11-tool --module $module --login --pin \$PIN --keypairgen --key-type EC:prime256v1 --label $1 >/dev/null"; }
+released() { as programmer '/released.sh /usr/lib/jvm/ferrohsm-runtime/bin/java /classes:/usr/share/java/ferrohsm-jca.jar'; }
 
 useradd -m -d '/home/Ünit Test' reader
+useradd -m programmer
 (cd /release && sha256sum --quiet -c SHA256SUMS)
 
 echo "The README's first signature, from the archive"
@@ -46,6 +48,8 @@ else
     done
 fi
 ferrohsm --version
+earlier=$(dpkg-query -W -f '${Version}' ferrohsm)
+released
 install -d -o ferrohsm -g ferrohsm -m 750 /var/lib/ferrohsm /run/ferrohsm
 for user in reader ferrohsm; do
     as $user 'ferrohsm token init --label work --so-pin env:SO_PIN --pin env:PIN'
@@ -61,6 +65,7 @@ for user in reader ferrohsm; do
 done
 apt install /newer/*.deb
 ferrohsm --version
+dpkg --compare-versions "$earlier" lt "$(dpkg-query -W -f '${Version}' ferrohsm)"
 for user in reader ferrohsm; do
     as $user "$(generate after); echo after >>acknowledged"
 done
@@ -85,3 +90,6 @@ for user in reader ferrohsm; do
         openssl dgst -sha256 -verify <(ferrohsm key export before) -signature keys.sig keys
         ferrohsm audit verify'
 done
+
+echo "A program that was compiled against the last release still runs, with the key and the credential from before the upgrade"
+released

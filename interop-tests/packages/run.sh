@@ -8,6 +8,7 @@
 set -euo pipefail
 [ "$(id -u)" = 0 ] || { echo "Only root can create the chroot." >&2; exit 2; }
 here=$(realpath "$(dirname "$0")")
+project=$here/../..
 root=$(mktemp -d)
 trap 'rm -rf --one-file-system "$root"' EXIT
 chmod 755 "$root"
@@ -20,7 +21,12 @@ else
 fi
 cp -r "$1" "$root/release"
 [ -z "${2:-}" ] || cp -r "$2" "$root/earlier"
-cp "$here/inside.sh" "$here/client.sh" "$root/"
-sed -n '/^## A first signature/,/^```$/p' "$here/../../README.md" | sed '1,/^```sh/d; $d' >"$root/first-signature.sh"
+cp "$here/inside.sh" "$here/client.sh" "$here/released.sh" "$root/"
+# No package has the SDK, so its classes lie beside the program.
+javac=("$("$project/scripts/build-java.sh")/bin/javac" -encoding UTF-8 -d "$root/classes")
+annotations=$(echo "$project"/dist/lib/java/jspecify-*.jar)
+"${javac[@]}" -cp "$annotations:$project/interop-tests/src/test/resources/released/1.0.0/api.jar" "$here/Released.java"
+find "$project/sdk/java/client/src/main/java" -name '*.java' -exec "${javac[@]}" -cp "$annotations" {} +
+sed -n '/^## A first signature/,/^```$/p' "$project/README.md" | sed '1,/^```sh/d; $d' >"$root/first-signature.sh"
 # With namespaces of its own, no mount and no process outlives the test.
 timeout -s KILL 1800 unshare --pid --net --kill-child --mount-proc="$root/proc" chroot "$root" env -i PATH=/usr/sbin:/usr/bin /inside.sh
