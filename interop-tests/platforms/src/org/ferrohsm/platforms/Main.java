@@ -51,6 +51,7 @@ public final class Main {
                 new Check("provider", "ten-runs", ProviderChecks::tenRuns),
                 new Check("library", "sunpkcs11", LibraryChecks::sunPkcs11),
                 new Check("store", "killed-writer", ProviderChecks::killedWriter),
+                new Check("store", "lost-store", CommandChecks::lostStore),
                 new Check("store", "open-seal-key", AccessChecks::openSealKey),
                 new Check("store", "second-account", AccessChecks::secondAccount),
                 new Check("store", "exchange", home -> Exchange.run(home, folders.get("--import"), folders.get("--export"))),
