@@ -10,7 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.fault.Fault;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,6 +69,17 @@ class ConfigValueTest {
         assertEquals(home.resolve(".config/ferrohsm/socket"), config.daemon().socket());
         assertEquals("file:" + home + "/notes witness:http://127.0.0.1/#key git:" + home + "/git", config.anchors());
         assertEquals(5, config.pinTries());
+    }
+
+    @Test
+    void a_place_or_an_anchor_in_a_home_folder_with_a_space_is_one_path() throws IOException {
+        Path spaced = home.resolve("Ann Lee");
+        environment.put("HOME", spaced.toString());
+
+        HsmConfig config = read("backup.to = ~/one ~/two\naudit.anchors = file:~/notes\n");
+
+        assertEquals(List.of(spaced + "/one", spaced + "/two"), config.values().words(ConfigKey.BACKUP_TO));
+        assertEquals(List.of("file:" + spaced + "/notes"), config.values().words(ConfigKey.AUDIT_ANCHORS));
     }
 
     @Test

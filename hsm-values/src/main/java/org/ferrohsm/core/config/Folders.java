@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /** The user's folders and the machine's name, as settings refer to them. */
 record Folders(Locations locations, String host) {
 
+    /** Stands for a home folder with a space until a list has been split into words. People write {@code ~/}. */
+    static final String HOME = "${~}";
+
     /** Those that an environment names; where it names no home folder, that is {@code userHome}. */
     static Folders of(Map<String, String> environment, @Nullable String userHome) {
         return new Folders(
@@ -26,7 +29,8 @@ record Folders(Locations locations, String host) {
      * @throws org.ferrohsm.core.fault.HsmException ARGUMENTS_BAD if that lies in a home folder that there is not
      */
     String expand(String value) {
-        return with(with(value, "${config}", locations.config()), "${data}", locations.data())
+        String inHome = with(value, HOME, locations.home());
+        return with(with(inHome, "${config}", locations.config()), "${data}", locations.data())
                 .replace("${runtime}", locations.runtime().toString())
                 .replace("${host}", host);
     }

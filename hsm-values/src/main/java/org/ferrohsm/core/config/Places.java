@@ -22,6 +22,7 @@ import org.ferrohsm.platform.Locations;
  */
 final class Places {
     private static final String SQLITE = "sqlite:";
+    private static final Pattern SPACES = Pattern.compile("\\s+");
     private static final Pattern ANCHOR_IN_FILE = Pattern.compile("((?:file|git):)(.+)");
 
     /** One letter before the colon is a drive. */
@@ -71,10 +72,10 @@ final class Places {
                     "has a password in the store's URL, where messages and logs would show it: put it in a file, and add the option password-file=PATH");
         }
         if (kind == Kind.ANCHORS) {
-            return Arrays.stream(value.split("\\s+", -1))
+            return Arrays.stream(SPACES.split(value, -1))
                     .map(word ->
                             key == ConfigKey.BACKUP_TO && !SCHEME.matcher(word).lookingAt()
-                                    ? path(wording, word, word)
+                                    ? pathInList(wording, word)
                                     : anchor(wording, word))
                     .collect(Collectors.joining(" "));
         }
@@ -83,7 +84,13 @@ final class Places {
 
     private String anchor(Wording wording, String anchor) {
         Matcher place = ANCHOR_IN_FILE.matcher(anchor);
-        return place.matches() ? place.group(1) + path(wording, place.group(2), place.group(2)) : anchor;
+        return place.matches() ? place.group(1) + pathInList(wording, place.group(2)) : anchor;
+    }
+
+    /** A word has no space, so one in its path is the home folder's. */
+    private String pathInList(Wording wording, String word) {
+        String path = path(wording, word, word);
+        return SPACES.matcher(path).find() ? Folders.HOME + word.substring(1) : path;
     }
 
     /** {@code written} was once the file's name as it stands, with quotes and all. */
