@@ -29,20 +29,19 @@ final class CommandChecks {
         home.ferrohsm("doctor");
     }
 
-    /** Continuous backups go to a folder, maintenance archives the log there, and the folder brings back a later key. */
+    /** Continuous backups go to a folder. After maintenance and pruning, they bring back a later key. */
     static void lostStore(Home home) throws Exception {
-        home.configure("backup.to = ~/place", "audit.anchors = file:~/anchor", "audit.archive.records = 1");
-        Path place = home.folder.resolve("place");
+        home.configure("backup.to = ~/place", "audit.anchors = file:~/anchor");
         Path key = home.folder.resolve("key.pem");
         home.createToken(LABEL);
         String steps = home.ferrohsm("maintain");
-        require(Files.isDirectory(place.resolve("archives")), "the log was not archived: " + steps);
+        require(steps.contains("was restored on trial"), steps);
+        home.ferrohsm("audit prune old.audit");
         home.ferrohsm("key generate --type ec:P-256 --pin env:PIN --label", LABEL);
         home.ferrohsm("key export --out key.pem", LABEL);
-        home.ferrohsm("audit verify --archive", place);
 
         Home.delete(home.data);
-        home.ferrohsm("backup restore", place);
+        home.ferrohsm("backup restore", home.folder.resolve("place"));
         home.ferrohsm("key sign --pin env:PIN --in key.pem --out key.sig", LABEL);
         Home.verify(key, key, home.folder.resolve("key.sig"));
     }
