@@ -14,7 +14,7 @@ if [ ! -e credential ]; then
     echo "serve.folder = $HOME/tls" >node.conf
 fi
 export FERROHSM_CONF=$HOME/node.conf FERROHSM_SOCKET=$HOME/run/daemon.sock
-trap 'jobs -p | xargs -r kill; wait' EXIT
+trap 'kill $(jobs -p); wait' EXIT
 ferrohsm daemon --socket "$FERROHSM_SOCKET" &
 until [ -S "$FERROHSM_SOCKET" ]; do kill -0 $!; sleep 0.2; done
 : >serve.log
