@@ -10,6 +10,8 @@ new_user
 pipe='\\.\pipe\ferrohsm-test'
 
 ferrohsm token init --label demo --so-pin env:SO_PIN --pin env:PIN
+# The daemon has no client, and on a busy machine it would leave before the last command.
+echo 'daemon.linger-seconds = 3600' >"$(echo "$WINEPREFIX"/drive_c/users/*/AppData/Local/FerroHSM)/config/ferrohsm.conf"
 ferrohsm daemon --private "$pipe" >first &
 first=$!
 ferrohsm daemon --private "$pipe" >second &
