@@ -13,6 +13,8 @@ CHART = PROJECT / "deploy/helm/ferrohsm"
 EXAMPLES = PROJECT / "deploy/helm/examples"
 # The first release with a chart.
 FIRST_RELEASE = "d413a0dd"
+# 1.0.0
+LAST_RELEASE = "1d3fc514"
 
 
 def run(*command, text=None, check=True):
@@ -23,9 +25,9 @@ def run(*command, text=None, check=True):
     return result.stdout if check else result
 
 
-def first_chart(place: Path) -> Path:
+def released_chart(commit: str, place: Path) -> Path:
     """It comes from git, so a shallow clone does not have it."""
-    archive = subprocess.run(["git", "-c", f"safe.directory={PROJECT}", "-C", PROJECT, "archive", f"{FIRST_RELEASE}:deploy/helm"],
+    archive = subprocess.run(["git", "-c", f"safe.directory={PROJECT}", "-C", PROJECT, "archive", f"{commit}:deploy/helm"],
                              stdout=subprocess.PIPE, check=True).stdout
     with tarfile.open(fileobj=io.BytesIO(archive)) as files:
         files.extractall(place)

@@ -8,6 +8,7 @@ import os
 import secrets
 import socket
 import ssl
+from concurrent import futures
 from pathlib import Path
 
 from charts import CHART, run
@@ -129,6 +130,15 @@ class Release(Namespace):
         assert result.returncode != 0, result.stdout
         return result.stdout + result.stderr
 
+    def successor(self, *values):
+        """Ends this release. Returns one in a new namespace, which has its seal and its PINs and is not installed yet."""
+        other = Release(*values)
+        for name in ("hsm-seal", "hsm-pins"):
+            other.put_secret(name, self.secret(name))
+        self.close()
+        until(lambda: not self.get("pod", "hsm-0"), what="the pod's end")
+        return other
+
     def back_up(self, job):
         self.kubectl("create", "job", job, f"--from=cronjob/{self.prefix}-backup")
         until(lambda: {"succeeded", "failed"} & self.get("job", job)["status"].keys(), what="the backup")
@@ -217,6 +227,17 @@ class Client:
 
     def sign(self):
         return self.use("shop-login", "sign", data="aGVsbG8=")["signature"]
+
+    def sign_during(self, work):
+        """Returns the number of signatures. None may fail."""
+        count = 0
+        with futures.ThreadPoolExecutor() as pool:
+            job = pool.submit(work)
+            while not futures.wait([job], 0.2).done:
+                self.sign()
+                count += 1
+            job.result()
+        return count
 
     def verifies(self, signature):
         return self.use("shop-login", "verify", data="aGVsbG8=", signature=signature)["valid"]

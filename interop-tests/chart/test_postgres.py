@@ -1,9 +1,7 @@
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
 """Three pods on PostgreSQL."""
-import threading
 import unittest
-from concurrent.futures import ThreadPoolExecutor
 
 from kube import SHOP, Release
 from machine import until
@@ -35,22 +33,7 @@ class ThreePods(unittest.TestCase):
 
     def test_a_rolling_upgrade_costs_a_signing_client_no_error(self):
         before = {self.hsm.get("pod", pod)["metadata"]["uid"] for pod in PODS}
-        client, finished = self.hsm.client(), threading.Event()
-
-        def sign():
-            count = 0
-            while not finished.wait(0.2):
-                client.sign()
-                count += 1
-            return count
-
-        with ThreadPoolExecutor() as pool:
-            signatures = pool.submit(sign)
-            try:
-                self.hsm.deploy({"config": {"serve.rate": 1000}})
-            finally:
-                finished.set()
-            self.assertGreater(signatures.result(), 10)
+        self.assertGreater(self.hsm.client().sign_during(lambda: self.hsm.deploy({"config": {"serve.rate": 1000}})), 10)
         self.assertEqual(set(), before & {self.hsm.get("pod", pod)["metadata"]["uid"] for pod in PODS})
 
 
@@ -58,15 +41,12 @@ class LostNamespace(unittest.TestCase):
     def test_a_new_namespace_has_the_keys_of_the_database_that_is_left(self):
         database = Postgres()
         self.addCleanup(database.close)
-        old, new = Release(SHOP), Release(SHOP)
+        old = Release(SHOP)
         self.addCleanup(old.close)
-        self.addCleanup(new.close)
         old.deploy(database.values_for(old))
         signature = old.client().sign()
-        for name in ("hsm-seal", "hsm-pins"):
-            new.put_secret(name, old.secret(name))
-        old.close()
-        until(lambda: not old.get("pod", "hsm-0"), what="the pod's end")
+        new = old.successor(SHOP)
+        self.addCleanup(new.close)
         new.deploy(database.values_for(new))
         self.assertTrue(new.client().verifies(signature))
 

@@ -1,23 +1,29 @@
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
-"""Releases of the first chart. They run the image in target/image/ferrohsm-old.tar if there is one, and today's otherwise."""
+"""Releases of earlier charts. They run the image in target/image/ferrohsm-COMMIT.tar if there is one, and today's otherwise."""
 import unittest
 
-from charts import CHART, PROJECT, first_chart, parent_chart
+from charts import CHART, FIRST_RELEASE, LAST_RELEASE, PROJECT, parent_chart, released_chart
 from kube import SHOP, Release, folder, load_image
-from machine import PATIENCE
+from machine import PATIENCE, say
+from servers import Postgres
 
-OLD_IMAGE = PROJECT / "target/image/ferrohsm-old.tar"
+PLACE = "/mnt/backups/hsm"
+VOLUME = {"extraVolumes": [{"name": "place", "persistentVolumeClaim": {"claimName": "backups"}}],
+          "extraVolumeMounts": [{"name": "place", "mountPath": "/mnt/backups", "containers": ["daemon"]}]}
 
 
-class FirstChart(unittest.TestCase):
+class Upgrades(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.old = first_chart(folder())
+        cls.old = released_chart(cls.commit, folder())
         cls.image = {}
-        if OLD_IMAGE.exists():
-            load_image(OLD_IMAGE, "localhost/ferrohsm:old")
-            cls.image = {"image": {"tag": "old"}}
+        archive = PROJECT / f"target/image/ferrohsm-{cls.commit}.tar"
+        if archive.exists():
+            load_image(archive, f"localhost/ferrohsm:{cls.commit}")
+            cls.image = {"image": {"tag": cls.commit}}
+        else:
+            say(f"The chart of {cls.commit} runs today's image, because there is no {archive}.\n")
 
     def install(self, chart):
         hsm = Release(SHOP)
@@ -29,6 +35,10 @@ class FirstChart(unittest.TestCase):
     def kept(self, hsm):
         return [hsm.secret("hsm-seal"), hsm.secret("hsm-pins"), hsm.get("configmap", "hsm-ca")["data"],
                 hsm.kubectl("get", "pvc", "-o", "jsonpath={..metadata.uid}")]
+
+
+class FirstChart(Upgrades):
+    commit = FIRST_RELEASE
 
     def test_a_release_upgrades_and_rolls_back_with_its_secrets_and_its_volume(self):
         hsm, signature, before = self.install(self.old)
@@ -57,3 +67,40 @@ class FirstChart(unittest.TestCase):
             self.assertEqual("hsm-ferrohsm-name", hsm.status()["name-record"])
         self.assertTrue(hsm.client().verifies(signature))
         self.assertEqual(before, self.kept(hsm))
+
+
+class LastChart(Upgrades):
+    commit = LAST_RELEASE
+
+    def test_an_upgrade_keeps_the_keys_and_a_new_folder_for_backups_gets_them(self):
+        hsm, signature, before = self.install(self.old)
+        hsm.chart = CHART
+        hsm.deploy(options=["--reuse-values"])
+        self.assertTrue(hsm.client().verifies(signature))
+        self.assertEqual(before, self.kept(hsm))
+
+        backups = hsm.claim("backups")
+        hsm.deploy(VOLUME, {"backup": {"to": [PLACE]}, "keys": {"shop-new": {"type": "aes:256"}}})
+        ciphertext = hsm.client().use("shop-new", "encrypt", plaintext="aGVsbG8=")["ciphertext"]
+        hsm.execute("daemon", "ferrohsm", "audit", "verify")
+
+        other = hsm.successor(SHOP, VOLUME, {"restore": {"place": PLACE}})
+        self.addCleanup(other.close)
+        other.claim("backups", backups)
+        other.deploy()
+        self.assertTrue(other.client().verifies(signature))
+        self.assertEqual("aGVsbG8=", other.client().use("shop-new", "decrypt", ciphertext=ciphertext)["plaintext"])
+
+    def test_pods_on_postgres_are_upgraded_while_a_client_signs(self):
+        database = Postgres()
+        self.addCleanup(database.close)
+        hsm = Release(SHOP, {"replicas": 2}, pods=2)
+        self.addCleanup(hsm.close)
+        hsm.values.append(database.values_for(hsm))
+        hsm.chart = self.old
+        hsm.deploy(self.image)
+        signature = hsm.client().sign()
+        hsm.chart = CHART
+        self.assertGreater(hsm.client().sign_during(hsm.deploy), 10)
+        self.assertEqual([True] * 2, [hsm.client(pod=pod).verifies(signature) for pod in ("hsm-0", "hsm-1")])
+        hsm.execute("daemon", "ferrohsm", "audit", "verify")
