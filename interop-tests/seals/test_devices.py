@@ -70,8 +70,8 @@ class Tpm(unittest.TestCase):
             run(f"tpm2_pcrextend {pcr}:{bank}={pcr:0{digits}}")
         run(f"set -e\n{create_key}{sign}")
         self.machine.configure("chip", tcti=self.tcti, **dict(line.split(" = ") for line in settings.splitlines()))
-        for command in re.findall(r"`(ferrohsm seal [^`]+)`", section):
-            run(command.replace("NAME", "chip"))
+        init, add = re.findall(r"`(ferrohsm seal [^`]+)`", section)
+        run(f"{init} && {add.replace('NAME', 'chip')}")
         self.assertNotIn("Warning", run("ferrohsm seal status", says="is unsealed"))
         run(f"tpm2_pcrextend 15:{bank}={1:0{digits}} && ferrohsm seal status", 13, "are not signed")
         run(f"set -e\n{sign}ferrohsm seal status", says="is unsealed")
