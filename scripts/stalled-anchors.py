@@ -20,6 +20,7 @@ import sys
 import tempfile
 import threading
 import time
+import urllib.parse
 
 DIST = pathlib.Path(sys.argv[1]).resolve()
 ROUNDS = int(os.environ.get("ROUNDS", 5))
@@ -85,6 +86,10 @@ class Handler(http.server.BaseHTTPRequestHandler):
         return 200, b"", "\u2014 witness ".encode() + base64.b64encode(self.server.key_id + signature) + b"\n"
 
     def s3(self, body):
+        if query := dict(urllib.parse.parse_qsl(self.path.partition("?")[2])):
+            keys = sorted(path.removeprefix("/s3/") for path in self.server.objects)
+            later = (f"<Contents><Key>{key}</Key></Contents>" for key in keys if key.startswith(query["prefix"]) and key > query["start-after"])
+            return 200, b"", f"<ListBucketResult>{''.join(later)}</ListBucketResult>".encode()
         if self.command == "PUT":
             self.server.objects[self.path] = body
         lock = b"x-amz-object-lock-mode: COMPLIANCE\r\nx-amz-object-lock-retain-until-date: 2999-01-01T00:00:00Z\r\n"
@@ -101,7 +106,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         return 200, headers + b"\r\n", content
 
     def answer(self):
-        kind, point = self.path.split("/")[1], self.server.point
+        kind, point = self.path.partition("?")[0].split("/")[1], self.server.point
         request = self.rfile.read(int(self.headers.get("Content-Length", 0)))
         with self.server.lock:
             status, headers, body = getattr(self, kind)(request)
