@@ -75,8 +75,9 @@ public final class Decade {
 
     /** The arguments are the home folder, the store's folder, the seed, and the days between two visits. */
     public static void main(String[] arguments) throws IOException {
-        try (Server server = new Server(Path.of(arguments[0]), Path.of(arguments[1]))) {
-            new Decade(server, new Random(Long.parseLong(arguments[2])), Integer.parseInt(arguments[3])).live();
+        int step = Integer.parseInt(arguments[3]);
+        try (Server server = new Server(Path.of(arguments[0]), Path.of(arguments[1]), step)) {
+            new Decade(server, new Random(Long.parseLong(arguments[2])), step).live();
         }
     }
 

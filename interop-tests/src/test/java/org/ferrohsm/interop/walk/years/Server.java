@@ -55,6 +55,9 @@ final class Server implements AutoCloseable {
     /** The folder of the store, which others can fill. */
     final Path volume;
 
+    /** Earlier chains age by one day at most at each visit, so a week of retention is counted in visits. */
+    private final int daysOfRetention;
+
     private final Deque<Voter> approvers = new ArrayDeque<>();
     private int enrolled;
     private int machine;
@@ -64,9 +67,10 @@ final class Server implements AutoCloseable {
     private record Running(
             HsmRuntime runtime, Administration owner, Administration service, Session officer, Session user) {}
 
-    Server(Path home, Path volume) {
+    Server(Path home, Path volume, int daysBetweenVisits) {
         this.home = home;
         this.volume = volume;
+        daysOfRetention = Math.max(1, 7 / daysBetweenVisits);
         place = home.resolve("place");
         anchor = home.resolve("anchor");
         HsmRuntime runtime = open();
@@ -88,7 +92,15 @@ final class Server implements AutoCloseable {
     }
 
     private HsmConfig config() {
-        return config(storeFolder(machine), Map.of("backup.to", place.toString(), "audit.anchors", "file:" + anchor));
+        return config(
+                storeFolder(machine),
+                Map.of(
+                        "backup.to",
+                        place.toString(),
+                        "backup.days",
+                        "" + daysOfRetention,
+                        "audit.anchors",
+                        "file:" + anchor));
     }
 
     private HsmRuntime open() {
