@@ -398,6 +398,9 @@ paths:
       responses:
         '200':
           description: The result, in `signature`.
+          headers:
+            FerroHSM-Version: {$ref: '#/components/headers/Version'}
+            FerroHSM-Algorithm: {$ref: '#/components/headers/Algorithm'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Result'}
@@ -457,6 +460,9 @@ paths:
       responses:
         '200':
           description: The result, in `ciphertext`.
+          headers:
+            FerroHSM-Version: {$ref: '#/components/headers/Version'}
+            FerroHSM-Algorithm: {$ref: '#/components/headers/Algorithm'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Result'}
@@ -486,6 +492,9 @@ paths:
       responses:
         '200':
           description: The result, in `plaintext`.
+          headers:
+            FerroHSM-Version: {$ref: '#/components/headers/Version'}
+            FerroHSM-Algorithm: {$ref: '#/components/headers/Algorithm'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Result'}
@@ -508,6 +517,9 @@ paths:
       responses:
         '200':
           description: The result, in `ciphertext`.
+          headers:
+            FerroHSM-Version: {$ref: '#/components/headers/Version'}
+            FerroHSM-Algorithm: {$ref: '#/components/headers/Algorithm'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Result'}
@@ -532,6 +544,9 @@ paths:
       responses:
         '200':
           description: The result, in `wrapped`.
+          headers:
+            FerroHSM-Version: {$ref: '#/components/headers/Version'}
+            FerroHSM-Algorithm: {$ref: '#/components/headers/Algorithm'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Result'}
@@ -636,6 +651,9 @@ paths:
       responses:
         '200':
           description: The result, in `secret`.
+          headers:
+            FerroHSM-Version: {$ref: '#/components/headers/Version'}
+            FerroHSM-Algorithm: {$ref: '#/components/headers/Algorithm'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Result'}
@@ -661,6 +679,9 @@ paths:
       responses:
         '200':
           description: The result, in `secret`.
+          headers:
+            FerroHSM-Version: {$ref: '#/components/headers/Version'}
+            FerroHSM-Algorithm: {$ref: '#/components/headers/Algorithm'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Result'}
@@ -714,6 +735,9 @@ paths:
       responses:
         '200':
           description: What the call would have answered.
+          headers:
+            FerroHSM-Version: {$ref: '#/components/headers/Version'}
+            FerroHSM-Algorithm: {$ref: '#/components/headers/Algorithm'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Result'}
@@ -1349,6 +1373,9 @@ components:
     Signature: {name: FerroHSM-Signature, in: header, schema: {type: string, format: byte}, description: 'For a binary body only, which needs it.'}
     AssociatedData: {name: FerroHSM-Associated-Data, in: header, schema: {type: string, format: byte}, description: For a binary body only.}
     Purpose: {name: FerroHSM-Purpose, in: header, schema: {type: string}, description: "Tells approvers what the call is for, in at most 200 characters: as UTF-8, or encoded as in RFC 8187."}
+  headers:
+    Version: {schema: {type: integer}, description: 'With a binary result: the version of the key.'}
+    Algorithm: {schema: {type: string}, description: 'With a binary result: the algorithm.'}
   responses:
     Waiting:
       description: The call is waiting for approval. Poll its Location.
