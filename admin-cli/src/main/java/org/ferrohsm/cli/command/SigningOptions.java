@@ -18,7 +18,7 @@ public final class SigningOptions {
             description = "sha256 (default), sha384 or sha512; Ed25519, ML-DSA and SLH-DSA keys have their own")
     SigningMethod.@Nullable Hash hash;
 
-    @Option(names = "--pss", description = "sign with RSA-PSS instead of PKCS#1 v1.5; the salt is as long as the hash")
+    @Option(names = "--pss", description = "use RSA-PSS instead of PKCS#1 v1.5; the salt is as long as the hash")
     boolean pss;
 
     /** Writes certificates and requests signed by this key, which know no PSS here. */
