@@ -166,7 +166,7 @@ class AdministrationIT {
                 .asText();
         succeeds("approval approve " + request + " --key ./olga --passphrase env:PHRASE --yes" + token);
         succeeds("approval watch " + request + token).says("approved");
-        succeeds("policy apply ./policy" + token + SO).says("Version 7");
+        succeeds("policy apply ./policy" + token + SO).says("Revision 7");
         succeeds("policy show" + token).says("board");
         succeeds("key generate --type ec:P-256 --label release --tags release" + token + USER);
         succeeds("policy explain --label release sign" + token + USER).says("needs approval");
