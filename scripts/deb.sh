@@ -85,8 +85,9 @@ Architecture, /usr/share/java/ferrohsm-jca.jar, and the classes that the other p
 END
 
 # Snapshots of libferrohsm-pkcs11 that still had these files have the same version, so Replaces names none.
+# If Breaks also covered releases, `dpkg --install` would stop in the middle of every upgrade.
 finish libferrohsm-client "libc6 (>= 2.34)" "software HSM: PKCS#11 library" "Suggests: libferrohsm-tls, libferrohsm-pkcs11" \
-    "Replaces: libferrohsm-pkcs11" "Breaks: libferrohsm-pkcs11 (<< $version)" <<END
+    "Replaces: libferrohsm-pkcs11" "Breaks: libferrohsm-pkcs11 (<< 1.0.0)" <<END
 The PKCS#11 library of FerroHSM, for OpenSSL, GnuTLS, NSS, OpenSSH, nginx and every other program that speaks PKCS#11, also
 through p11-kit. It needs no Java. Install libferrohsm-tls to use a cluster on other machines, or libferrohsm-pkcs11 to keep tokens on this one.
 END
