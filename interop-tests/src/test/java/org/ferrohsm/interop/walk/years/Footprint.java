@@ -6,14 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ferrohsm.core.backup.ChainFile;
 import org.ferrohsm.core.backup.place.FolderPlace;
 import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.core.token.EntryKind;
@@ -27,10 +30,16 @@ final class Footprint {
     /** What people add in ten years, such as certificates, and far less than one row for each visit. */
     private static final int MOST_NEW_ROWS_OF_A_KIND = 40;
 
+    /** These have an entry for every full backup and every archive, so they grow by design (docs/spec/backup.md). */
+    private static final Set<String> LISTS = Set.of("backups/packed", "audit.backup.archives");
+
     private final Map<String, LongSummaryStatistics> measures = new TreeMap<>();
 
     /** The rows at the last measurement, which tell what has grown. */
     private final Map<String, LongSummaryStatistics> kinds = new TreeMap<>();
+
+    /** The year's peak for each kind, because most kinds fill up between two archives. */
+    private final Map<String, Long> mostRows = new TreeMap<>();
 
     void measure(Server server) throws IOException {
         kinds.clear();
@@ -39,15 +48,18 @@ final class Footprint {
                             Stream.of(Scopes.STORE), tx.tokens().stream().map(TokenRow::id))
                     .toList()) {
                 for (String name : tx.entryNames(scope)) {
-                    add(
-                            EntryKind.of(scope, name).orElseThrow().pattern(),
-                            tx.entry(scope, name).orElseThrow());
+                    if (!LISTS.contains(name)) {
+                        add(
+                                EntryKind.of(scope, name).orElseThrow().pattern(),
+                                tx.entry(scope, name).orElseThrow());
+                    }
                 }
                 tx.forEachObject(scope, row -> add("objects", row.sealed()));
             }
             tx.audit(0, Integer.MAX_VALUE).forEach(row -> add("records", row.record()));
             return kinds;
         });
+        kinds.forEach((kind, rows) -> mostRows.merge(kind, rows.getCount(), Math::max));
         note(
                 "rows",
                 kinds.values().stream()
@@ -63,10 +75,14 @@ final class Footprint {
                 Files.readAllLines(server.anchor).stream()
                         .filter(line -> line.endsWith(log))
                         .count());
+        // A chain's size follows from the rows, and from how the sender's thread happened to group the changes.
+        List<Place.Item> files = new FolderPlace(server.place).list(log + "/");
         note(
-                "bytes of backups",
-                new FolderPlace(server.place)
-                        .list(log + "/").stream().mapToLong(Place.Item::size).sum());
+                "chains of backups",
+                files.stream()
+                        .map(file -> ChainFile.parse(file.name()).orElseThrow().prefix())
+                        .distinct()
+                        .count());
     }
 
     private void add(String kind, byte[] row) {
@@ -91,12 +107,8 @@ final class Footprint {
     }
 
     void requireAbout(Footprint first) {
-        kinds.forEach((kind, rows) -> assertTrue(
-                rows.getCount()
-                        <= first.kinds
-                                        .getOrDefault(kind, new LongSummaryStatistics())
-                                        .getCount()
-                                + MOST_NEW_ROWS_OF_A_KIND,
+        mostRows.forEach((kind, rows) -> assertTrue(
+                rows <= first.mostRows.getOrDefault(kind, 0L) + MOST_NEW_ROWS_OF_A_KIND,
                 () -> "the rows " + kind + " have grown from " + first.inDetail() + "\nto " + inDetail()));
         measures.keySet()
                 .forEach(what -> assertTrue(
