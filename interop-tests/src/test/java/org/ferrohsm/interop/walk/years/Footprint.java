@@ -106,10 +106,14 @@ final class Footprint {
         return Objects.requireNonNull(measures.get(what)).getAverage();
     }
 
+    private long peak(String kind) {
+        return mostRows.getOrDefault(kind, 0L);
+    }
+
     void requireAbout(Footprint first) {
         mostRows.forEach((kind, rows) -> assertTrue(
-                rows <= first.mostRows.getOrDefault(kind, 0L) + MOST_NEW_ROWS_OF_A_KIND,
-                () -> "the rows " + kind + " have grown from " + first.inDetail() + "\nto " + inDetail()));
+                rows <= first.peak(kind) + MOST_NEW_ROWS_OF_A_KIND,
+                () -> "the yearly peak of the rows " + kind + " has grown from " + first.peak(kind) + " to " + rows));
         measures.keySet()
                 .forEach(what -> assertTrue(
                         first.mean(what) > 0 && mean(what) <= MOST_GROWTH * first.mean(what),

@@ -29,7 +29,7 @@ class TenYearsTest {
     Path folder;
 
     @Test
-    void a_server_whose_operator_follows_the_findings_serves_every_client_and_does_not_grow() throws Exception {
+    void a_server_whose_operator_follows_the_findings_serves_every_client_and_hardly_grows() throws Exception {
         for (long seed : Walks.seeds("1").toArray()) {
             Path home = Files.createDirectory(folder.resolve("home-" + seed));
             Path volume = Files.createDirectory(folder.resolve("volume-" + seed));
