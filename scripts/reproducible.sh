@@ -8,6 +8,7 @@ set -euo pipefail
 release=$(realpath "$1")
 cd "$(dirname "$0")/.."
 [ -z "$(git status --porcelain)" ] || { echo "Commit your changes and new files first: the second build uses a clone." >&2; exit 2; }
+(cd "$release" && sha256sum --quiet --check SHA256SUMS) || { echo "The files in $release are not those that its SHA256SUMS lists." >&2; exit 1; }
 work=$(mktemp -d)
 git clone -q . "$work/second build"
 TZ=Asia/Tokyo make -s -C "$work/second build" release SIGNING_KEY=
