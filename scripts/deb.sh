@@ -84,7 +84,7 @@ FerroHSM keeps keys in tokens, where programs can use them but not read them. Th
 Architecture, /usr/share/java/ferrohsm-jca.jar, and the classes that the other packages run.
 END
 
-# Snapshots of libferrohsm-pkcs11 that still had these files have the same version, so Replaces names none.
+# Only snapshots of libferrohsm-pkcs11 before 1.0.0 had these files.
 # If Breaks also covered releases, `dpkg --install` would stop in the middle of every upgrade.
 finish libferrohsm-client "libc6 (>= 2.34)" "software HSM: PKCS#11 library" "Suggests: libferrohsm-tls, libferrohsm-pkcs11" \
     "Replaces: libferrohsm-pkcs11" "Breaks: libferrohsm-pkcs11 (<< 1.0.0)" <<END
