@@ -92,6 +92,13 @@ class Host(contextlib.ExitStack):
         self.log = self.home / "log"
         self.inside = ["ip", "netns", "exec", name]
         bed.sh(f"ip netns add {name}; ip -n {name} link set lo up")
+        self.callback(self.kill_orphans)
+
+    def kill_orphans(self):
+        """A terminated buildah kills its container's first process, but not that one's children."""
+        for pid in self.bed.sh(f"ip netns pids {self.name}").split():
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(int(pid), signal.SIGKILL)
 
     def sh(self, command, text="", code=0):
         done = subprocess.run(
