@@ -176,7 +176,13 @@ public final class Node implements AutoCloseable {
 
     private void serve(HsmHost host) {
         this.host = host;
-        daemon = unchecked(() -> new DaemonInThisJvm(host));
+        try {
+            daemon = unchecked(() -> new DaemonInThisJvm(host));
+        } catch (AssertionError | LinkageError e) {
+            // Its threads would go on writing to the folder that JUnit is deleting.
+            host.close();
+            throw e;
+        }
     }
 
     public boolean isRunning() {
