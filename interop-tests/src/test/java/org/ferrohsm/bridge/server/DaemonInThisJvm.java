@@ -21,8 +21,18 @@ public final class DaemonInThisJvm implements AutoCloseable {
     private final UnixListener listener;
     private final Thread thread;
 
-    /** Serves the host, and takes it over. */
-    public DaemonInThisJvm(HsmHost host) throws IOException {
+    /** Serves the host, and takes it over even if that fails. */
+    public static DaemonInThisJvm serve(HsmHost host) throws IOException {
+        try {
+            return new DaemonInThisJvm(host);
+        } catch (IOException | RuntimeException | LinkageError e) {
+            // Its threads would go on writing to the folder that JUnit is deleting.
+            host.close();
+            throw e;
+        }
+    }
+
+    private DaemonInThisJvm(HsmHost host) throws IOException {
         this.host = host;
         LibC libc = LibC.load();
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);

@@ -176,13 +176,7 @@ public final class Node implements AutoCloseable {
 
     private void serve(HsmHost host) {
         this.host = host;
-        try {
-            daemon = unchecked(() -> new DaemonInThisJvm(host));
-        } catch (AssertionError | LinkageError e) {
-            // Its threads would go on writing to the folder that JUnit is deleting.
-            host.close();
-            throw e;
-        }
+        daemon = unchecked(() -> DaemonInThisJvm.serve(host));
     }
 
     public boolean isRunning() {
