@@ -27,7 +27,6 @@ import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.profile.ProfileRules;
 import org.ferrohsm.core.protection.Protection;
 import org.ferrohsm.core.quota.Quota;
-import org.ferrohsm.core.seal.SealKeySource;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.core.service.AwaitedCalls;
 import org.ferrohsm.core.service.CryptoService;
@@ -54,7 +53,6 @@ import org.ferrohsm.core.token.TokenStates;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.mechanism.family.SelfTests;
-import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.TokenStore;
 
 /** Everything of one store: what an interface opens, and closes when it is done. */
@@ -69,7 +67,7 @@ public final class HsmRuntime implements AutoCloseable {
     private final ProtectionParts protection;
     private final Set<Application> applications = ConcurrentHashMap.newKeySet();
 
-    private HsmRuntime(
+    HsmRuntime(
             HsmConfig config,
             EngineParts computing,
             LayeredStore store,
@@ -107,42 +105,7 @@ public final class HsmRuntime implements AutoCloseable {
      * @param nanos in place of {@link System#nanoTime}: one count for all processes of a boot
      */
     public static HsmRuntime open(HsmConfig config, Clock clock, LongSupplier nanos) {
-        return open(config, config.unsealer(), clock, nanos);
-    }
-
-    static HsmRuntime open(HsmConfig config, SealKeySource seals, Clock clock, LongSupplier nanos) {
-        return open(config, StoreOpener.open(config, clock, nanos), seals, clock, nanos, ProfileRules::of);
-    }
-
-    /** The same on a store that it takes over, and with other rules for each profile. */
-    static HsmRuntime open(
-            HsmConfig config,
-            TokenStore raw,
-            SealKeySource seals,
-            Clock clock,
-            LongSupplier nanos,
-            Function<Profile, ProfileRules> policies) {
-        TokenStore store = raw;
-        boolean opened = false;
-        try {
-            FailedSelfTests failures = new FailedSelfTests(config, clock);
-            EngineParts computing = EngineParts.of(config, failures);
-            LayeredStore unsealed = StoreOpener.unseal(config, store, seals, nanos);
-            store = unsealed;
-            HsmConfig effective =
-                    TrialCopy.configOf(unsealed, config, computing.engines().random());
-            HsmRuntime runtime = new HsmRuntime(effective, computing, unsealed, clock, nanos, policies);
-            opened = true;
-            failures.recordIn(runtime.auditLog());
-            seals.enteredSeal().ifPresent(seal -> StoreOpener.recordUnsealing(runtime, Machine.actor("cli"), seal));
-            return runtime;
-        } catch (StoreException e) {
-            throw Transactions.fault(e);
-        } finally {
-            if (!opened) {
-                store.close();
-            }
-        }
+        return RuntimeOpener.open(config, config.unsealer(), clock, nanos);
     }
 
     /** A new application under this process's account; {@code name} is what audit records call it. */

@@ -48,7 +48,7 @@ final class CountedToken implements AutoCloseable {
     CountedToken(Path store) {
         HsmConfig config = config(store);
         TokenStore counted = new Counting(raw(store));
-        hsm = HsmRuntime.open(
+        hsm = RuntimeOpener.open(
                 config, counted, config.unsealer(), Clock.systemUTC(), System::nanoTime, ProfileRules::of);
         application = hsm.newApplication("test");
         if (hsm.store().read(StoreReader::tokens).isEmpty()) {

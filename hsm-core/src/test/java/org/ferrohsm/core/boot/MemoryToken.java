@@ -22,7 +22,7 @@ public final class MemoryToken implements AutoCloseable {
     public MemoryToken(Profile profile, Function<Profile, ProfileRules> policies) {
         HsmConfig config = HsmConfig.scratch();
         Clock clock = Clock.systemUTC();
-        hsm = HsmRuntime.open(
+        hsm = RuntimeOpener.open(
                 config,
                 StoreOpener.open(config, clock, System::nanoTime),
                 config.unsealer(),
