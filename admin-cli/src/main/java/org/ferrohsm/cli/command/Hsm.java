@@ -22,7 +22,7 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.governance.policy.PolicyReader;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.core.token.TokenAdmin;
+import org.ferrohsm.core.token.PinRules;
 import org.ferrohsm.embedded.LocalCryptoki;
 
 /** The tokens, in a daemon or in this process, open for one run of the command. */
@@ -133,7 +133,7 @@ public final class Hsm implements AutoCloseable {
     public Token createToken(
             long slot, String label, Optional<String> profile, SecretBytes soPin, SecretBytes userPin) {
         // Checked first, so that no token is left without a user PIN.
-        TokenAdmin.requireRolePin(userPin);
+        PinRules.requireRolePin(userPin);
         admin.tokens().initialize(slot, soPin, label, profile);
         setUserPin(token(slot), soPin, userPin);
         return token(slot);

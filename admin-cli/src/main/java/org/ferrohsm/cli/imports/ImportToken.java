@@ -19,7 +19,7 @@ import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.core.token.TokenAdmin;
+import org.ferrohsm.core.token.PinRules;
 import org.ferrohsm.core.token.TokenLabels;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -73,7 +73,7 @@ abstract class ImportToken extends ImportVerb {
 
     private void requireUserPin(SecretBytes userPin) {
         try {
-            TokenAdmin.requireRolePin(userPin);
+            PinRules.requireRolePin(userPin);
         } catch (HsmException e) {
             throw e.fault()
                     .because(
@@ -91,8 +91,7 @@ abstract class ImportToken extends ImportVerb {
         }
         try (SecretBytes officer = officerPin(existing.isEmpty())) {
             existing.ifPresentOrElse(
-                    target -> hsm.login(target, Cku.CKU_SO, officer).logout(),
-                    () -> TokenAdmin.requireRolePin(officer));
+                    target -> hsm.login(target, Cku.CKU_SO, officer).logout(), () -> PinRules.requireRolePin(officer));
         }
     }
 

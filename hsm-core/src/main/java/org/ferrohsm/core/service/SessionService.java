@@ -25,6 +25,7 @@ import org.ferrohsm.core.token.Holder;
 import org.ferrohsm.core.token.LoginMark;
 import org.ferrohsm.core.token.PinClaim;
 import org.ferrohsm.core.token.PinRequest;
+import org.ferrohsm.core.token.PinRules;
 import org.ferrohsm.core.token.PinState;
 import org.ferrohsm.core.token.Role;
 import org.ferrohsm.core.token.Slots;
@@ -330,7 +331,7 @@ public final class SessionService {
         try (PinClaim before =
                         present == null ? admin.claim(token, Holder.USER, oldPin) : PinClaim.of(present, oldPin);
                 PinClaim after = admin.claim(token, before.holder(), newPin)) {
-            TokenAdmin.requireLength(after.pin());
+            PinRules.requireLength(after.pin());
             if (!after.holder().equals(before.holder())) {
                 throw Fault.PIN_INVALID.because("the new PIN would be read as the PIN of " + after.holder());
             }

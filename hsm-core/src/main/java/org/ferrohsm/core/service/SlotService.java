@@ -33,6 +33,7 @@ import org.ferrohsm.core.session.RemoteClient;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.session.SlotWatch;
 import org.ferrohsm.core.token.Holder;
+import org.ferrohsm.core.token.PinRules;
 import org.ferrohsm.core.token.PinState;
 import org.ferrohsm.core.token.Role;
 import org.ferrohsm.core.token.Slots;
@@ -204,8 +205,8 @@ public final class SlotService {
                 sessions,
                 Ck.CK_EFFECTIVELY_INFINITE,
                 readWrite,
-                TokenAdmin.MAX_PIN,
-                TokenAdmin.MIN_PIN,
+                PinRules.MAX_PIN,
+                PinRules.MIN_PIN,
                 Ck.CK_UNAVAILABLE_INFORMATION,
                 Ck.CK_UNAVAILABLE_INFORMATION,
                 Ck.CK_UNAVAILABLE_INFORMATION,

@@ -23,12 +23,6 @@ import org.ferrohsm.store.api.StoreWriter;
 
 /** Initialises tokens and manages their PINs. It records each change and each refusal. */
 public final class TokenAdmin {
-    /** Shortest PIN in bytes. */
-    public static final int MIN_PIN = 4;
-
-    /** Longest PIN in bytes. */
-    public static final int MAX_PIN = 255;
-
     /** A change inside a transaction, which gives the record of it. */
     @FunctionalInterface
     public interface Change {
@@ -48,8 +42,6 @@ public final class TokenAdmin {
     }
 
     private static final int KEY_BYTES = 32;
-    /** Of which the names of users are made ({@link Holder#named}). */
-    private static final String NAME_LETTERS = "abcdefghijklmnopqrstuvwxyz0123456789._-";
 
     private final Transactions store;
     private final Slots slots;
@@ -141,9 +133,9 @@ public final class TokenAdmin {
      */
     public boolean createIfMissing(Actor actor, String label, Profile profile, SecretBytes soPin, SecretBytes userPin) {
         TokenLabels.requireLabel(label);
-        requireRolePin(soPin);
+        PinRules.requireRolePin(soPin);
         if (userPin.length() > 0) {
-            requireRolePin(userPin);
+            PinRules.requireRolePin(userPin);
         }
         try (SecretBytes tokenKey = SecretBytes.random(KEY_BYTES, random)) {
             while (true) {
@@ -380,34 +372,9 @@ public final class TokenAdmin {
 
     private void requirePin(Holder holder, SecretBytes pin) {
         if (holder.isNamed() || allowsColons) {
-            requireLength(pin);
+            PinRules.requireLength(pin);
         } else {
-            requireRolePin(pin);
-        }
-    }
-
-    /**
-     * Refuses what cannot be the PIN of a role itself. With a name before it ({@code alice:1234}) it would be of no use from the
-     * day on which somebody has that name.
-     *
-     * @throws HsmException PIN_LEN_RANGE, PIN_INVALID
-     */
-    public static void requireRolePin(SecretBytes pin) {
-        requireLength(pin);
-        if (pin.beginsWith(character -> NAME_LETTERS.indexOf(character) >= 0, ':')) {
-            throw Fault.PIN_INVALID.because(
-                    "a PIN that begins with a name and a colon would be read as a named user's PIN (alice:PIN): choose another");
-        }
-    }
-
-    /**
-     * Refuses a PIN of a length that none has.
-     *
-     * @throws HsmException PIN_LEN_RANGE
-     */
-    public static void requireLength(SecretBytes pin) {
-        if (pin.length() < MIN_PIN || pin.length() > MAX_PIN) {
-            throw Fault.PIN_LEN_RANGE.because("a PIN must have " + MIN_PIN + " to " + MAX_PIN + " bytes");
+            PinRules.requireRolePin(pin);
         }
     }
 }
