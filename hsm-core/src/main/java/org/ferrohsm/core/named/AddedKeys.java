@@ -29,6 +29,7 @@ public final class AddedKeys {
         KeySaving saving = session.access().saving();
         if (saving.waits()) {
             named.gate()
+                    .backups()
                     .saveOrWithdraw(
                             session,
                             changes.stream()

@@ -4,7 +4,6 @@ package org.ferrohsm.core.service;
 
 import java.time.Clock;
 import java.util.Collection;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.ferrohsm.audit.log.AuditLog;
@@ -32,7 +31,6 @@ import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.RemoteClient;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.KeyStates;
-import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.crypto.mechanism.Mechanism;
 import org.ferrohsm.crypto.mechanism.MechanismTable;
 import org.ferrohsm.crypto.mechanism.family.SelfTests;
@@ -55,6 +53,7 @@ public final class Gate {
     private final PolicyEnforcer enforcer;
     private final StateGuard states;
     private final FormatGuard formats = new FormatGuard(this);
+    private final BackupGuard backups = new BackupGuard(this);
     private final ClientRights rights;
     private final Clock clock;
 
@@ -165,9 +164,9 @@ public final class Gate {
 
     private Lease acquire(Session session, PolicyEnforcer.Use use, @Nullable SignedFormat framed, Admission how) {
         HsmObject key = use.key();
-        requireSaved(session, use.action(), key);
+        backups.requireSaved(session, use.action(), key);
         if (use.other() != null) {
-            requireSaved(session, use.action(), use.other());
+            backups.requireSaved(session, use.action(), use.other());
         }
         LeaseKey lease = leaseKey(session, use.action(), key, use.call().type());
         long revision = session.access().store().revision();
@@ -197,34 +196,6 @@ public final class Gate {
                 });
     }
 
-    /** Waits until a place of {@code backup.to} has a new key. Nothing may depend on a key that only one disk has. */
-    public void requireSaved(Session session, AuditAction action, HsmObject key) {
-        try {
-            session.access().saving().requireUsable(session.access().token(), key);
-        } catch (HsmException e) {
-            throw e.reason().orElse(null) == Reason.NOT_SAVED ? refuse(event(session, action), key, e) : e;
-        }
-    }
-
-    /** Waits until a place has the keys among objects that have just been stored. Otherwise a failed call would leave them behind. */
-    public void saveOrWithdraw(Session session, List<HsmObject> stored) {
-        TokenAccess access = session.access();
-        access.saving()
-                .requireSaved(
-                        stored.stream()
-                                .filter(HsmObject::isKey)
-                                .map(HsmObject::id)
-                                .toList(),
-                        () -> access.writer()
-                                .withdraw(
-                                        access.token(),
-                                        object -> event(session, AuditAction.OBJECT_DESTROY)
-                                                .object(object.id(), 0)
-                                                .label(label(object))
-                                                .detail("reason", "no place of backup.to saved it in time"),
-                                        stored));
-    }
-
     /** In every record, so that it still names its key after the record of the key's creation has been archived. */
     static String label(HsmObject key) {
         return VersionId.family(key.attributes());
@@ -243,7 +214,7 @@ public final class Gate {
 
     /** Records that the secret value of a key is about to be handed out. */
     void recordRead(Session session, HsmObject key) {
-        requireSaved(session, AuditAction.KEY_READ, key);
+        backups.requireSaved(session, AuditAction.KEY_READ, key);
         // A TLS server reads a new session key in every handshake: such keys share one lease, as their creation does.
         Lease lease = key.firstUse().isStored()
                 ? leases.acquire(leaseKey(session, AuditAction.KEY_READ, key, 0), () -> GovernedAction.details(key))
@@ -259,6 +230,10 @@ public final class Gate {
     /** What a remote client may do. */
     public ClientRights rights() {
         return rights;
+    }
+
+    public BackupGuard backups() {
+        return backups;
     }
 
     MechanismTable mechanisms() {

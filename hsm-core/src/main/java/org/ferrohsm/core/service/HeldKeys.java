@@ -44,7 +44,7 @@ public record HeldKeys(Gate gate, Governance governance, Clock clock, SecureRand
                     Fault.KEY_FUNCTION_NOT_PERMITTED.because(
                             "the key never leaves the token: only one that this client has created with the right \"fetch\" does"));
         }
-        gate.requireSaved(session, AuditAction.KEY_FETCH, key);
+        gate.backups().requireSaved(session, AuditAction.KEY_FETCH, key);
         TokenAccess access = session.access();
         boolean hasPolicy = governance.activePolicy(access.token()) != null;
         GovernedAction action = action(session, key, client, hasPolicy);

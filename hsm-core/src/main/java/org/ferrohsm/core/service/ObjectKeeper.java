@@ -179,7 +179,7 @@ public final class ObjectKeeper {
             }
         }
         if (onToken > 0) {
-            gate.saveOrWithdraw(session, List.of(stored));
+            gate.backups().saveOrWithdraw(session, List.of(stored));
         }
         if (onToken < objects.length) {
             gate.admit(session, action, Math.max(0, mechanism)).used();
@@ -208,7 +208,7 @@ public final class ObjectKeeper {
     /** Refuses to copy a key that no place has yet: the copy could protect data. */
     void requireUsable(Session session, HsmObject original) {
         if (original.isKey()) {
-            gate.requireSaved(session, AuditAction.OBJECT_COPY, original);
+            gate.backups().requireSaved(session, AuditAction.OBJECT_COPY, original);
         }
     }
 
@@ -233,7 +233,7 @@ public final class ObjectKeeper {
                                 .map(object -> writer.insert(tx, access.keys(), event.apply(object), object))
                                 .toList()),
                         () -> writer.insertEach(access.keys(), event, objects));
-        gate.saveOrWithdraw(session, objects);
+        gate.backups().saveOrWithdraw(session, objects);
     }
 
     /** Puts an object's next version in place of {@code before}. */
