@@ -15,6 +15,7 @@
 
   <properties>
     <test.forks>1</test.forks>
+    <test.jvm.quick>${test.jvm.arithmetic}</test.jvm.quick>
   </properties>
 
   <dependencies>
