@@ -21,7 +21,7 @@ final class RuntimeOpener {
         return open(config, StoreOpener.open(config, clock, nanos), seals, clock, nanos, ProfileRules::of);
     }
 
-    /** The same on a store that it takes over, and with other rules for each profile. */
+    /** Takes {@code raw} over. Tests give it a store of their own, or other rules for each profile. */
     static HsmRuntime open(
             HsmConfig config,
             TokenStore raw,
