@@ -9,16 +9,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.ferrohsm.store.fixture.PostgresServer;
 
 /** The machine's Pgpool-II on 127.0.0.1, sending every read that it can to a standby. It ends with this JVM at the latest. */
 final class Pgpool implements AutoCloseable {
-    /** Serves until its input ends. */
+    /** Serves until its input ends. The log is made first, since grep may run before the background job has opened it. */
     private static final String SCRIPT = """
             cd "$1"
+            : >log
             pgpool -n -f "$1/pgpool.conf" -F "$1/pcp.conf" >log 2>&1 &
             until grep -q 'successfully started' log; do
-                kill -0 $! || { cat log; exit 1; }
+                kill -0 $! 2>/dev/null && [ $((tries += 1)) -le 1200 ] || { cat log; kill -INT $! 2>/dev/null; exit 1; }
                 sleep 0.1
             done
             echo ready
@@ -61,6 +63,7 @@ final class Pgpool implements AutoCloseable {
         process = builder.start();
         String first = process.inputReader().readLine();
         if (!"ready".equals(first)) {
+            process.getOutputStream().close();
             throw new IllegalStateException("Pgpool-II did not start; run `make deps`: " + first
                     + process.inputReader().lines().toList());
         }
@@ -79,6 +82,6 @@ final class Pgpool implements AutoCloseable {
     @Override
     public void close() throws IOException {
         process.getOutputStream().close();
-        process.onExit().join();
+        process.onExit().orTimeout(2, TimeUnit.MINUTES).join();
     }
 }
