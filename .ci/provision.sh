@@ -28,6 +28,7 @@ test  openssl          openssl
 test  sqlite3          sqlite3
 test  python3          python3
 test  git              git
+test  ps               procps
 test  cargo            cargo
 test  curl             curl
 test  gpg              gnupg

@@ -43,4 +43,4 @@ follow() {
     return "$code"
 }
 
-{ "$@" 2>&1; echo "maven ended with $?"; } | tee "$log" | follow
+{ python3 -B "$(dirname "$0")/watchdog.py" "$@" 2>&1; echo "maven ended with $?"; } | tee "$log" | follow
