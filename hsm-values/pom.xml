@@ -93,6 +93,8 @@
             <configuration>
               <includes>
                 <include>org/ferrohsm/core/ChildJvm*</include>
+                <include>org/ferrohsm/core/FullCollection*</include>
+                <include>org/ferrohsm/core/Signals*</include>
                 <include>org/ferrohsm/core/fault/Corpus*</include>
                 <include>org/ferrohsm/core/fault/FaultAssertions*</include>
               </includes>

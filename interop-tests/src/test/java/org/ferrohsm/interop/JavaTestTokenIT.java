@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.ferrohsm.core.FullCollection;
 import org.ferrohsm.interop.fixture.ManyTestTokens;
 import org.ferrohsm.interop.fixture.Product;
 import org.ferrohsm.interop.fixture.Programs;
@@ -68,6 +69,12 @@ class JavaTestTokenIT {
         List<String> classPath = new ArrayList<>(List.of(
                 own.toString(),
                 Product.PROJECT.resolve("interop-tests/target/test-classes").toString()));
+        classPath.add(Path.of(FullCollection.class
+                        .getProtectionDomain()
+                        .getCodeSource()
+                        .getLocation()
+                        .toURI())
+                .toString());
         addJars(classPath, Product.PROJECT.resolve("ferrohsm-test/target"), "ferrohsm-test-*.jar");
         addJars(
                 classPath,

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.ferrohsm.core.Signals;
 import org.ferrohsm.interop.fixture.Daemon;
 import org.ferrohsm.interop.fixture.Home;
 import org.ferrohsm.interop.fixture.RunningService;
@@ -48,7 +49,7 @@ final class RunningNode implements AutoCloseable {
     void run() throws IOException {
         database.plugIn();
         if (frozen) {
-            signalDaemon("CONT");
+            Signals.resume(daemon.pid());
             frozen = false;
         }
         if (daemon == null) {
@@ -67,7 +68,7 @@ final class RunningNode implements AutoCloseable {
 
     void freezeDaemon() {
         frozen = true;
-        signalDaemon("STOP");
+        Signals.freeze(daemon.pid());
     }
 
     void killDaemon() {
@@ -101,10 +102,6 @@ final class RunningNode implements AutoCloseable {
     void awaitEndOfRelay() {
         service.process().onExit().join();
         service = null;
-    }
-
-    private void signalDaemon(String signal) {
-        home.run("sh", "-c", "kill -" + signal + " " + daemon.pid()).succeeded();
     }
 
     @Override

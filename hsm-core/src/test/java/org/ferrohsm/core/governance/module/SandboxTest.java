@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.ferrohsm.core.Signals;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.sandbox.Outcome;
 import org.ferrohsm.sandbox.Wasm;
@@ -46,13 +47,6 @@ class SandboxTest {
                 .orElseThrow();
     }
 
-    /** Waits for every thread: the others run on until the one that takes the signal is scheduled. */
-    private static void freeze(ProcessHandle child) throws IOException, InterruptedException {
-        String script = "kill -STOP $0 && while grep -qs '^State:.[^T]' /proc/$0/task/*/status; do :; done";
-        Process shell = new ProcessBuilder("timeout", "60", "sh", "-c", script, Long.toString(child.pid())).start();
-        assertEquals(0, shell.waitFor());
-    }
-
     @Test
     void the_process_has_no_environment_is_replaced_when_it_dies_and_ends_with_the_sandbox() throws IOException {
         ProcessHandle second;
@@ -70,7 +64,7 @@ class SandboxTest {
     void a_process_that_does_not_answer_is_a_device_error_and_is_replaced() throws Exception {
         try (Sandbox sandbox = new Sandbox(Duration.ofSeconds(1))) {
             ProcessHandle child = childOf(sandbox);
-            freeze(child);
+            Signals.freeze(child.pid());
             assertFault(Fault.DEVICE_ERROR, () -> decide(sandbox, YES), "did not answer within 1 s");
             assertNotEquals(child, childOf(sandbox));
         }
