@@ -15,7 +15,9 @@ jobs:
     outputs:
       checks: ${{ steps.read.outputs.checks }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
+        with:
+          persist-credentials: false
       - id: read
         run: echo "checks=$(make -s nightly-matrix)" >>"$GITHUB_OUTPUT"
         env:
@@ -35,26 +37,43 @@ jobs:
         include: ${{ fromJSON(needs.table.outputs.checks) }}
     steps:
       # The chart is upgraded from an earlier commit's.
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
         with:
+          persist-credentials: false
           fetch-depth: 0
       - run: git config --system --add safe.directory '*' && apt-get update && make deps
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e  # v7.0.0
         with:
           go-version: stable
           cache: false
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020  # v7.0.0
         with:
           node-version: 20
-      - uses: mamba-org/setup-micromamba@v2
+          package-manager-cache: false
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476  # v3.0.0
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
       # The programs that Debian lacks.
       - if: startsWith(matrix.name, 'service-')
         run: micromamba create -qy -p /opt/programs --override-channels -c conda-forge etcd kubernetes-server vault=2.0
+      # The checks share one cache, because one for each would crowd out those of the tests.
+      - uses: ./.github/actions/downloads
+        with:
+          name: nightly
+          account-home: /root
       - run: PATH="$PATH:/opt/programs/bin" make ${{ matrix.name }}
+      - if: always()
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f  # v7.0.0
+        with:
+          name: reports-${{ matrix.name }}
+          path: |
+            */target/*-reports
+            target/*.log
+          if-no-files-found: ignore
+          overwrite: true
+          retention-days: 14
       - if: failure() && matrix.name == 'fuzz'
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f  # v7.0.0
         with:
           name: fuzz
           path: target/fuzz
@@ -64,12 +83,16 @@ jobs:
     container: debian:12
     timeout-minutes: 10
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
+        with:
+          persist-credentials: false
       - run: apt-get update && scripts/openssl-current.sh
   # The other packages' OpenSSL is pinned.
   openssl-source:
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
+        with:
+          persist-credentials: false
       - run: cargo update --manifest-path scripts/cross/openssl-source/Cargo.toml openssl-src && git diff --exit-code

@@ -22,12 +22,14 @@ jobs:
       matrix:
         machine: [x86_64, aarch64]
     steps:
-      - uses: actions/checkout@v4
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476  # v3.0.0
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
       - run: git config --system --add safe.directory '*' && make cross
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f  # v7.0.0
         with:
           name: built-${{ matrix.machine }}
           path: |
@@ -51,10 +53,10 @@ jobs:
       ARCHIVE: ${{ matrix.machine.archive }}
       RESULTS: ${{ matrix.machine.name }}.tsv
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c  # v8.0.1
         with:
           name: built-${{ matrix.machine.built }}
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961  # v5.7.0
         with:
           distribution: temurin
           java-version: ${{ matrix.java }}
@@ -82,7 +84,7 @@ jobs:
           mkdir -p "$(brew --repository local/ferrohsm)/Formula"
           cp packages/ferrohsm.rb packages/*-macos-* "$(brew --repository local/ferrohsm)/Formula/"
           brew install local/ferrohsm/ferrohsm && brew test ferrohsm
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f  # v7.0.0
         with:
           name: results-${{ matrix.machine.name }}-${{ matrix.java }}
           path: ${{ env.RESULTS }}
@@ -107,7 +109,7 @@ jobs:
             libc: musl
             install: apk add alpine-sdk && abuild-keygen -an && cp ~/.abuild/*.pub /etc/apk/keys/ && abuild -C packages -F -r -P /built && apk add /built/*/*/*.apk
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c  # v8.0.1
         with:
           name: built-x86_64
       - run: |
@@ -117,7 +119,7 @@ jobs:
           java=$(command -v java || echo /usr/lib/ferrohsm/runtime/bin/java)
           programs/linux.sh /usr/lib/ferrohsm ${{ matrix.libc }} /release/${{ matrix.name }}.tsv "$java" </dev/null
           END
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f  # v7.0.0
         with:
           name: results-${{ matrix.name }}
           path: ${{ matrix.name }}.tsv
