@@ -26,26 +26,26 @@ import org.ferrohsm.store.api.TokenStore;
 import org.ferrohsm.store.fixture.ForwardingStore;
 
 /** A user's session in a runtime that has just started, as a command's has. It counts what is read from the store. */
-final class CountedToken implements AutoCloseable {
-    static final String SO_PIN = "so-1234";
+public final class CountedToken implements AutoCloseable {
+    public static final String SO_PIN = "so-1234";
     static final String PIN = "user-1234";
 
-    final HsmRuntime hsm;
-    final Application application;
-    final Session session;
-    final NamedKeyOperations named;
-    final UUID id;
+    public final HsmRuntime hsm;
+    public final Application application;
+    public final Session session;
+    public final NamedKeyOperations named;
+    public final UUID id;
 
     /** Why every commit fails, if it does. */
-    Optional<StoreException.Kind> refusal = Optional.empty();
+    public Optional<StoreException.Kind> refusal = Optional.empty();
 
     private long queries;
     private long rows;
 
-    record Cost(long queries, long rows) {}
+    public record Cost(long queries, long rows) {}
 
     /** Creates the store and its token if they do not exist. */
-    CountedToken(Path store) {
+    public CountedToken(Path store) {
         HsmConfig config = config(store);
         TokenStore counted = new Counting(raw(store));
         hsm = RuntimeOpener.open(
@@ -69,11 +69,11 @@ final class CountedToken implements AutoCloseable {
                 Map.of("seal.key.file", store.resolveSibling("seal.key").toString())));
     }
 
-    static TokenStore raw(Path store) {
+    public static TokenStore raw(Path store) {
         return StoreOpener.open(config(store), Clock.systemUTC(), System::nanoTime);
     }
 
-    Cost cost(Runnable work) {
+    public Cost cost(Runnable work) {
         queries = 0;
         rows = 0;
         work.run();

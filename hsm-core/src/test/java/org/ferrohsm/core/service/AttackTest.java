@@ -12,6 +12,7 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckg;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cku;
+import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.mechanism.parameter.OaepParameters;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.session.Application;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A token of each profile to attack as docs/reference/profiles.md says. */
-abstract class AttackTest {
+public abstract class AttackTest {
     @TempDir
     Path folder;
 
@@ -47,7 +48,7 @@ abstract class AttackTest {
                 sessions.computeIfAbsent(profile, wanted -> fixture.login(fixture.newToken(wanted.toString(), wanted)));
     }
 
-    static Template.Builder uses(long... uses) {
+    public static Template.Builder uses(long... uses) {
         Template.Builder template = Template.builder();
         for (long use : uses) {
             template.put(use, true);

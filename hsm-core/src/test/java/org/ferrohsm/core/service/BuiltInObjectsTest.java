@@ -15,6 +15,7 @@ import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Cks;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.session.Session;
 import org.junit.jupiter.api.AfterEach;

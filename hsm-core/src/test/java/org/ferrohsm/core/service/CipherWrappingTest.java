@@ -22,6 +22,7 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Ckp;
 import org.ferrohsm.core.ck.Ckz;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.mechanism.parameter.CcmParameters;
 import org.ferrohsm.core.mechanism.parameter.GcmParameters;
 import org.ferrohsm.core.mechanism.parameter.Pbkd2Parameters;

@@ -20,6 +20,7 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.config.CallerSettings;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.session.Session;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,7 +60,7 @@ class ClientFormsTest {
     }
 
     private KeyPairHandles ec(Template.Builder secret) {
-        return pair(Ckm.CKM_EC_KEY_PAIR_GEN, Template.builder().put(Cka.CKA_EC_PARAMS, HsmFixture.P256), secret);
+        return pair(Ckm.CKM_EC_KEY_PAIR_GEN, Template.builder().put(Cka.CKA_EC_PARAMS, HsmFixture.p256()), secret);
     }
 
     private AttributeReading read(long key, long type) {

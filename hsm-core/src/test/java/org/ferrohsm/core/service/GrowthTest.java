@@ -23,6 +23,8 @@ import org.ferrohsm.audit.verify.AuditEvidence;
 import org.ferrohsm.audit.verify.VerifyReport;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.fixture.GovernedToken;
+import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.maintenance.AuditService;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.ManyTokens;

@@ -17,6 +17,7 @@ import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Ckp;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.mechanism.parameter.GcmParameters;
 import org.ferrohsm.core.mechanism.parameter.OaepParameters;
 import org.ferrohsm.core.mechanism.parameter.RsaAesWrapParameters;
@@ -117,7 +118,7 @@ class KeyAttackTest extends AttackTest {
                 .generatePair(
                         session,
                         MechanismCall.of(Ckm.CKM_EC_KEY_PAIR_GEN),
-                        uses().put(Cka.CKA_EC_PARAMS, HsmFixture.P256).build(),
+                        uses().put(Cka.CKA_EC_PARAMS, HsmFixture.p256()).build(),
                         uses(Cka.CKA_SIGN, Cka.CKA_EXTRACTABLE).build())
                 .privateKey();
         byte[] form = wrap(KWP, by, signs);

@@ -14,6 +14,8 @@ import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fixture.HsmFixture;
+import org.ferrohsm.core.fixture.SteppedTime;
 import org.ferrohsm.core.session.Session;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,7 +51,7 @@ class KeyDatesTest {
     }
 
     private KeyPairHandles ec(Template.Builder secret) {
-        return pair(Ckm.CKM_EC_KEY_PAIR_GEN, Template.builder().put(Cka.CKA_EC_PARAMS, HsmFixture.P256), secret);
+        return pair(Ckm.CKM_EC_KEY_PAIR_GEN, Template.builder().put(Cka.CKA_EC_PARAMS, HsmFixture.p256()), secret);
     }
 
     private void signs(long key) {

@@ -28,6 +28,7 @@ import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.config.CallerSettings;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.mechanism.parameter.GcmParameters;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.quota.Quota;

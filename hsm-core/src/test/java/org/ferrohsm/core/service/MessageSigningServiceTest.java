@@ -14,6 +14,7 @@ import org.ferrohsm.core.call.OperationKind;
 import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.mechanism.parameter.NoParameters;
 import org.ferrohsm.core.mechanism.parameter.RawParameters;
 import org.ferrohsm.core.session.Session;

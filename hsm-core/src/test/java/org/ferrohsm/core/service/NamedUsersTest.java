@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.service;
 
-import static org.ferrohsm.core.service.GovernedToken.refused;
+import static org.ferrohsm.core.fixture.GovernedToken.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,6 +24,8 @@ import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.fixture.GovernedToken;
+import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.governance.Voter;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.session.Session;
@@ -118,7 +120,7 @@ class NamedUsersTest {
                         session,
                         MechanismCall.of(Ckm.CKM_EC_KEY_PAIR_GEN),
                         Template.builder()
-                                .put(Cka.CKA_EC_PARAMS, HsmFixture.P256)
+                                .put(Cka.CKA_EC_PARAMS, HsmFixture.p256())
                                 .build(),
                         Template.builder()
                                 .put(Cka.CKA_ALWAYS_AUTHENTICATE, true)

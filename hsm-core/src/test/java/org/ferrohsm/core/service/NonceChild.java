@@ -23,6 +23,7 @@ import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.mechanism.parameter.CcmParameters;
 import org.ferrohsm.core.mechanism.parameter.ChaChaPolyParameters;
 import org.ferrohsm.core.mechanism.parameter.GcmParameters;

@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 import org.ferrohsm.core.ChildJvm;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmRestore;
+import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.service.ProtectedText.Way;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,7 @@
 package org.ferrohsm.core.service;
 
 import static org.ferrohsm.core.fault.FaultAssertions.assertFault;
-import static org.ferrohsm.core.service.GovernedToken.refused;
+import static org.ferrohsm.core.fixture.GovernedToken.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
@@ -14,6 +14,8 @@ import java.util.UUID;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fixture.GovernedToken;
+import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Holder;
 import org.ferrohsm.core.token.Role;

@@ -23,6 +23,7 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Ckp;
 import org.ferrohsm.core.ck.Ckz;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.mechanism.parameter.EcdhParameters;
 import org.ferrohsm.core.mechanism.parameter.Pbkd2Parameters;
 import org.ferrohsm.core.mechanism.parameter.RawParameters;
@@ -108,7 +109,7 @@ class ProgramTemplatesTest extends AttackTest {
                 .generatePair(
                         session,
                         MechanismCall.of(Ckm.CKM_EC_KEY_PAIR_GEN),
-                        uses().put(Cka.CKA_EC_PARAMS, HsmFixture.P256).build(),
+                        uses().put(Cka.CKA_EC_PARAMS, HsmFixture.p256()).build(),
                         uses(Cka.CKA_DERIVE).build());
         byte[] point = fixture.hsm
                 .objects()

@@ -12,6 +12,7 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Cks;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.store.api.TokenRow;

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.service;
 
-import static org.ferrohsm.core.service.GovernedToken.refused;
+import static org.ferrohsm.core.fixture.GovernedToken.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
@@ -26,6 +26,8 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.fixture.GovernedToken;
+import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.governance.Voter;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.maintenance.AuditService;

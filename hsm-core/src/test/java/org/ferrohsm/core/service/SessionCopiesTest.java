@@ -3,7 +3,7 @@
 package org.ferrohsm.core.service;
 
 import static org.ferrohsm.core.fault.FaultAssertions.assertFault;
-import static org.ferrohsm.core.service.GovernedToken.refused;
+import static org.ferrohsm.core.fixture.GovernedToken.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -31,6 +31,8 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.fixture.GovernedToken;
+import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.session.Session;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -3,9 +3,9 @@
 package org.ferrohsm.core.service;
 
 import static org.ferrohsm.core.fault.FaultAssertions.assertFault;
-import static org.ferrohsm.core.service.HsmFixture.PIN;
-import static org.ferrohsm.core.service.HsmFixture.SO_PIN;
-import static org.ferrohsm.core.service.HsmFixture.pin;
+import static org.ferrohsm.core.fixture.HsmFixture.PIN;
+import static org.ferrohsm.core.fixture.HsmFixture.SO_PIN;
+import static org.ferrohsm.core.fixture.HsmFixture.pin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -34,6 +34,8 @@ import org.ferrohsm.core.ck.Ckp;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.ck.Ckz;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fixture.HsmFixture;
+import org.ferrohsm.core.fixture.SteppedTime;
 import org.ferrohsm.core.mechanism.parameter.Pbkd2Parameters;
 import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.core.session.Application;

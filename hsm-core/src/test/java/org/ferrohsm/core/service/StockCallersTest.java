@@ -19,6 +19,7 @@ import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Ckp;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.mechanism.parameter.RawParameters;
 import org.ferrohsm.core.mechanism.parameter.StringDataParameters;
 import org.ferrohsm.core.session.Session;
@@ -80,7 +81,7 @@ class StockCallersTest {
                         session,
                         MechanismCall.of(Ckm.CKM_EC_KEY_PAIR_GEN),
                         Template.builder()
-                                .put(Cka.CKA_EC_PARAMS, HsmFixture.P256)
+                                .put(Cka.CKA_EC_PARAMS, HsmFixture.p256())
                                 .build(),
                         Template.builder()
                                 .put(Cka.CKA_ALWAYS_AUTHENTICATE, true)

@@ -13,6 +13,7 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Cks;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Holder;
 import org.ferrohsm.core.token.Role;

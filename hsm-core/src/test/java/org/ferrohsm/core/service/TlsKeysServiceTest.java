@@ -19,6 +19,7 @@ import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.mechanism.parameter.TlsKeyParameters;
 import org.ferrohsm.core.mechanism.parameter.TlsPrfParameters;
 import org.ferrohsm.core.profile.Profile;

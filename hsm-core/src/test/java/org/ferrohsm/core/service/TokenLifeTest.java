@@ -27,6 +27,7 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Cks;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.session.Session;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -20,6 +20,7 @@ import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.mechanism.parameter.CcmParameters;
 import org.ferrohsm.core.mechanism.parameter.ChaChaPolyParameters;
 import org.ferrohsm.core.mechanism.parameter.EcdhParameters;
@@ -247,7 +248,7 @@ class UseAttackTest extends AttackTest {
                         session,
                         MechanismCall.of(Ckm.CKM_EC_KEY_PAIR_GEN),
                         uses(Cka.CKA_DERIVE)
-                                .put(Cka.CKA_EC_PARAMS, HsmFixture.P256)
+                                .put(Cka.CKA_EC_PARAMS, HsmFixture.p256())
                                 .build(),
                         uses(Cka.CKA_DERIVE).build());
     }
