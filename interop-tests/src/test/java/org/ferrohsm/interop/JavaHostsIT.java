@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.interop;
 
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.ferrohsm.interop.fixture.ClassPath;
 import org.ferrohsm.interop.fixture.Home;
 import org.ferrohsm.interop.fixture.Outcome;
 import org.ferrohsm.interop.fixture.SunPkcs11Ciphers;
@@ -59,7 +59,7 @@ class JavaHostsIT {
     }
 
     @Test
-    void a_tls_server_and_its_clients_share_a_jvm_with_the_token_if_no_daemon_can_start() throws URISyntaxException {
+    void a_tls_server_and_its_clients_share_a_jvm_with_the_token_if_no_daemon_can_start() {
         generateTwoEntries();
         home.endPrivateDaemons();
         home.with("FERROHSM_JAVA_HOME", "/nonexistent");
@@ -69,14 +69,13 @@ class JavaHostsIT {
     }
 
     @Test
-    void ciphers_use_each_iv_once_and_work_in_a_small_heap() throws URISyntaxException {
+    void ciphers_use_each_iv_once_and_work_in_a_small_heap() {
         program(SunPkcs11Ciphers.class, "-XX:+UseSerialGC -Xmx48m").succeeded().says("8 messages");
     }
 
     /** Runs a program that needs nothing but the JDK. */
-    private Outcome program(Class<?> type, String options, String... arguments) throws URISyntaxException {
-        Path classes =
-                Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+    private Outcome program(Class<?> type, String options, String... arguments) {
+        Path classes = ClassPath.entryOf(type);
         home.with("JDK_JAVA_OPTIONS", options);
         List<String> line =
                 new ArrayList<>(List.of(tool("java"), "-cp", classes.toString(), type.getName(), "p11.cfg", Home.PIN));

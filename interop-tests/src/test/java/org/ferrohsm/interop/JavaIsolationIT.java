@@ -4,13 +4,13 @@ package org.ferrohsm.interop;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.net.URISyntaxException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.ferrohsm.interop.fixture.ClassPath;
 import org.ferrohsm.interop.fixture.Daemon;
 import org.ferrohsm.interop.fixture.Deployments;
 import org.ferrohsm.interop.fixture.Home;
@@ -70,13 +70,8 @@ class JavaIsolationIT {
         }
     }
 
-    private Outcome deploy(int times, Path... libraries) throws URISyntaxException {
-        String tests = Path.of(Deployments.class
-                        .getProtectionDomain()
-                        .getCodeSource()
-                        .getLocation()
-                        .toURI())
-                .toString();
+    private Outcome deploy(int times, Path... libraries) {
+        String tests = ClassPath.entryOf(Deployments.class).toString();
         List<String> command = new ArrayList<>(List.of(
                 TestProcess.jdk("java"),
                 "-XX:TieredStopAtLevel=1",

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.ferrohsm.core.FullCollection;
+import org.ferrohsm.interop.fixture.ClassPath;
 import org.ferrohsm.interop.fixture.ManyTestTokens;
 import org.ferrohsm.interop.fixture.Product;
 import org.ferrohsm.interop.fixture.Programs;
@@ -66,15 +67,9 @@ class JavaTestTokenIT {
             Files.createDirectories(file.getParent());
             Files.writeString(file, "a version that the token cannot use");
         }
-        List<String> classPath = new ArrayList<>(List.of(
-                own.toString(),
-                Product.PROJECT.resolve("interop-tests/target/test-classes").toString()));
-        classPath.add(Path.of(FullCollection.class
-                        .getProtectionDomain()
-                        .getCodeSource()
-                        .getLocation()
-                        .toURI())
-                .toString());
+        List<String> classPath = new ArrayList<>(
+                List.of(own.toString(), ClassPath.entryOf(ManyTestTokens.class).toString()));
+        classPath.add(ClassPath.entryOf(FullCollection.class).toString());
         addJars(classPath, Product.PROJECT.resolve("ferrohsm-test/target"), "ferrohsm-test-*.jar");
         addJars(
                 classPath,
