@@ -28,6 +28,10 @@ case ${CI:+ci}/$part in
     ci/programs | ci/daemon | ci/second-jdk | ci/repeats) set -- "$@" -Pno-error-prone ;;
 esac
 
+watch() {
+    python3 -B scripts/watchdog.py "$@"
+}
+
 # Once is enough, and the shortest part has time for it.
 check_sources() {
     case $part in
@@ -35,10 +39,10 @@ check_sources() {
         *) return 0 ;;
     esac
     failed=0
-    nice mvn -q -B -ntp -pl '!ferrohsm-bom' spotless:check || { echo 'The format check failed: run `make format`.'; failed=1; }
-    nice make -s lint || failed=1
+    watch --step nice mvn -q -B -ntp -pl '!ferrohsm-bom' spotless:check || { echo 'The format check failed: run `make format`.'; failed=1; }
+    watch --step nice make -s lint || failed=1
     for folder in scripts scripts/lint; do
-        nice python3 -B -m unittest discover -s "$folder" || failed=1
+        watch --step nice python3 -B -m unittest discover -s "$folder" || failed=1
     done
     return "$failed"
 }
@@ -47,19 +51,19 @@ rm -rf ./*/target/*-reports
 mkdir -p target
 
 # Tests in every module load these libraries.
-make -s -j "$(nproc)" -C pkcs11-native all
+watch --step make -s -j "$(nproc)" -C pkcs11-native all
 
 check_sources >target/sources.log 2>&1 || { cat target/sources.log; exit 1; } &
 sources=$!
 
 status=0
-scripts/test-progress.sh target/test.log mvn -B -ntp -T 3 -Dspotless.check.skip "$@" || status=$?
+watch target/test.log mvn -B -ntp -T 3 -Dspotless.check.skip "$@" || status=$?
 if ! wait "$sources"; then
     echo 'The format check or a linter failed: see target/sources.log.'
     status=1
 fi
 if [ "$part" = all ] && [ "$status" = 0 ]; then
-    make -s sdk-test-installed || status=1
+    watch --step make -s sdk-test-installed || status=1
 fi
 scripts/test-summary.sh
 exit "$status"

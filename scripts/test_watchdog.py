@@ -6,32 +6,40 @@ import io
 import itertools
 import os
 import subprocess
+import sys
 import tempfile
 import unittest
-from collections import Counter
 from pathlib import Path
 from unittest import mock
 
 import watchdog
 
-PROGRESS = Path(__file__).with_name("test-progress.sh")
-
 
 def follow(lines):
     """Each line takes 10 to 20 seconds of a limit of 100. Returns whether the build ended, and the classes still running."""
-    running = Counter()
     with (mock.patch("watchdog.time.monotonic", side_effect=itertools.count(step=10)),
           mock.patch("watchdog.select.select", return_value=([0], [], [])),
           mock.patch("watchdog.os.read", side_effect=[*lines, b""]),
           contextlib.redirect_stdout(io.TextIOWrapper(io.BytesIO()))):
-        return watchdog.follow(0, 100, running), list(+running)
+        progress = watchdog.Progress()
+        try:
+            progress.follow(watchdog.Output(0, 100), io.BytesIO())
+        except TimeoutError:
+            return False, list(+progress.running)
+        return True, list(+progress.running)
+
+
+def watch(first, script, **variables):
+    result = subprocess.run([sys.executable, "-B", watchdog.__file__, first, "sh", "-c", script], env=os.environ | variables,
+                            stdout=subprocess.PIPE, stderr=subprocess.STDOUT, errors="replace", timeout=600)
+    return result.returncode, result.stdout
 
 
 def build(script, **variables):
     with tempfile.TemporaryDirectory() as folder:
         log = Path(folder, "log")
-        result = subprocess.run([PROGRESS, log, "sh", "-c", script], env=os.environ | variables, capture_output=True, timeout=600)
-        return result.returncode, result.stdout.decode(errors="replace"), log.read_bytes()
+        log.touch()
+        return *watch(log, script, **variables), log.read_bytes()
 
 
 class WatchdogTest(unittest.TestCase):
@@ -44,12 +52,24 @@ class WatchdogTest(unittest.TestCase):
 
     def test_the_status_and_every_byte_of_a_build_are_passed_on(self):
         status, _, log = build(r"printf 'one \377\n'; echo two >&2; exit 3")
-        self.assertEqual((3, b"one \xff\ntwo\nmaven ended with 3\n"), (status, log))
+        self.assertEqual((3, b"one \xff\ntwo\n"), (status, log))
 
     def test_a_silent_build_fails_and_says_why(self):
         status, shown, _ = build("exec sleep 900", SILENCE="1")
         self.assertEqual(1, status)
         self.assertIn("Maven has said nothing for 1 seconds", shown)
+
+    def test_modules_and_errors_are_shown_and_the_rest_is_not(self):
+        _, shown, _ = build(r"printf '[INFO] Building core   [2/9]\n[ERROR] wrong\n  at Here\n[INFO] fine\nnoise\n'")
+        self.assertRegex(shown, r"Building core \[2/9]\n\[ERROR] wrong\n  at Here\n.* 0 tests\n$")
+
+    def test_the_status_and_the_output_of_a_step_are_passed_on(self):
+        self.assertEqual((3, "one\n"), watch("--step", "echo one; exit 3"))
+
+    def test_a_step_that_never_ends_fails_even_if_it_prints(self):
+        status, shown = watch("--step", "while sleep 0.2; do echo retrying; done", SILENCE="1")
+        self.assertEqual(1, status)
+        self.assertIn("has not finished in 2 seconds", shown)
 
     def test_a_limit_that_is_no_number_of_seconds_is_refused_on_the_console(self):
         for limit in ("0", "15m", "inf"):
@@ -65,8 +85,7 @@ class WatchdogTest(unittest.TestCase):
         with subprocess.Popen(["sh", "-c", "sh -c 'echo started; exec sleep 900' & wait"], stdout=subprocess.PIPE) as maven:
             maven.stdout.readline()
             processes = watchdog.process_tree(maven.pid)
-            with mock.patch("watchdog.GRACE_SECONDS", 0):
-                watchdog.kill(processes)
+            watchdog.kill(processes)
             # Returns only when no process has the pipe open.
             maven.communicate(timeout=600)
         self.assertEqual([0, 1], [each.depth for each in processes])

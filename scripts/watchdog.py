@@ -1,7 +1,10 @@
 #!/usr/bin/env python3
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
-"""watchdog.py MAVEN...: runs a build, and ends it with a report if Maven says nothing for SILENCE seconds.
+"""Runs a part of the build, and ends it with a report if it hangs.
+
+watchdog.py LOG MAVEN...       keeps Maven's output in LOG, and shows errors and progress. Maven may be silent for SILENCE seconds.
+watchdog.py --step COMMAND...  shows the command's output. The command may take twice SILENCE in all.
 
 JUnit's timeouts do not cover jqwik's properties, and Surefire's is for a whole module and names no test.
 """
@@ -16,7 +19,7 @@ import time
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from pathlib import Path
-from typing import NamedTuple
+from typing import BinaryIO, NamedTuple
 
 # Several times what the slowest test class takes on two busy cores.
 DEFAULT_SILENCE = "900"
@@ -27,7 +30,8 @@ COMMAND_WIDTH = 200
 # A test may print without an end of line, so that Maven's words begin anywhere in a line.
 MAVEN = re.compile(r"\[(INFO|WARNING|ERROR)] ")
 STARTED = re.compile(r"\[INFO] Running (\S+)$")
-ENDED = re.compile(r"] Tests run: .* -- in (\S+)$")
+ENDED = re.compile(r"] Tests run: (\d+).* -- in (\S+)$")
+MODULE = re.compile(r"] (Building .*/\d+])$")
 
 
 class Process(NamedTuple):
@@ -41,27 +45,80 @@ class Process(NamedTuple):
         return Path(program[0]) if program else None
 
 
+class Report(NamedTuple):
+    """What a build was doing when it was ended."""
+    summary: str
+    all_threads: str
+
+
+class Output:
+    """The output of a process, with a deadline."""
+
+    def __init__(self, descriptor: int, limit: int) -> None:
+        self.descriptor = descriptor
+        self.limit = limit
+        self.renew_deadline()
+
+    def renew_deadline(self) -> None:
+        self.deadline = time.monotonic() + self.limit
+
+    def lines(self) -> Iterator[bytes]:
+        """Yields the lines until the output ends. Raises TimeoutError if the deadline comes first."""
+        rest = b""
+        while (left := self.deadline - time.monotonic()) > 0 and select.select([self.descriptor], [], [], left)[0]:
+            chunk = os.read(self.descriptor, 1 << 16)
+            if not chunk:
+                yield rest
+                return
+            *lines, rest = (rest + chunk).split(b"\n")
+            yield from (line + b"\n" for line in lines)
+        yield rest
+        raise TimeoutError
+
+
+class Progress:
+    """Shows Maven's errors, a line when a module starts, and one a minute in between. Knows which test classes are running."""
+
+    def __init__(self) -> None:
+        self.began = time.monotonic()
+        self.last_minute = 0
+        self.tests = 0
+        self.running: Counter[str] = Counter()
+
+    def follow(self, output: Output, log: BinaryIO) -> None:
+        is_error = False
+        for raw in output.lines():
+            log.write(raw)
+            line = raw.decode(errors="replace").rstrip()
+            if MAVEN.search(line):
+                output.renew_deadline()
+                is_error = "[ERROR] " in line
+            if is_error:
+                say(line)
+            self.running.update(STARTED.findall(line))
+            if module := MODULE.search(line):
+                self.show(" ".join(module[1].split()))
+            elif ended := ENDED.search(line):
+                self.running[ended[2]] -= 1
+                self.tests += int(ended[1])
+                if (time.monotonic() - self.began) // 60 > self.last_minute:
+                    self.show(f"{self.tests} tests so far, last {ended[2].rpartition('.')[2]}")
+        self.show(f"{self.tests} tests")
+
+    def show(self, text: str) -> None:
+        self.last_minute, seconds = divmod(int(time.monotonic() - self.began), 60)
+        say(f"{self.last_minute:3}:{seconds:02}  {text}")
+
+
 def say(text: str) -> None:
     print(text, flush=True)
 
 
-def follow(output: int, limit: int, running: Counter[str]) -> bool:
-    """Copies the output and counts the classes that are running. False if there was no line of Maven's for that long."""
-    deadline = time.monotonic() + limit
-    rest = b""
-    while (left := deadline - time.monotonic()) > 0 and select.select([output], [], [], left)[0]:
-        chunk = os.read(output, 1 << 16)
-        if not chunk:
-            return True
-        sys.stdout.buffer.write(chunk)
-        sys.stdout.flush()
-        *lines, rest = (rest + chunk).split(b"\n")
-        for line in (each.decode(errors="replace") for each in lines):
-            running.update(STARTED.findall(line))
-            running.subtract(ENDED.findall(line))
-            if MAVEN.search(line):
-                deadline = time.monotonic() + limit
-    return False
+def silence() -> int:
+    seconds = os.environ.get("SILENCE") or DEFAULT_SILENCE
+    if not re.fullmatch(r"[1-9][0-9]{0,5}", seconds):
+        sys.exit(f'SILENCE is "{seconds}": give a number of seconds from 1 to 999999')
+    return int(seconds)
 
 
 def process_tree(root: int) -> list[Process]:
@@ -87,26 +144,24 @@ def threads(java: Path, pid: int) -> str:
         return str(error)
 
 
-def report(limit: int, running: Counter[str], processes: list[Process]) -> None:
-    """test-progress.sh shows what follows an [ERROR], and keeps the rest for the log."""
-    dumps = {each.pid: threads(java, each.pid) for each in processes[1:] if (java := each.java())}
-    for pid, dump in dumps.items():
-        say(f"\n[INFO] All threads of process {pid}:\n{dump}")
-    say("\n[ERROR] The processes of the build:")
-    for each in processes:
-        say(f"{'  ' * each.depth}{each.pid} {each.command[:COMMAND_WIDTH]}")
+def end(root: int) -> Report:
+    """Ends a process that hangs, and its descendants."""
+    processes = process_tree(root)
+    dumps = {each.pid: threads(java, each.pid) for each in processes if (java := each.java())}
+    kill(processes)
+    lines = ["The processes of the build:", *(f"{'  ' * each.depth}{each.pid} {each.command[:COMMAND_WIDTH]}" for each in processes)]
     for pid, dump in dumps.items():
         main = dump.partition('\n"main" ')[2].partition("\n\n")[0]
         own = [line for line in main.splitlines()[1:] if not re.search(r"at (org\.junit|net\.jqwik|org\.apache\.maven)\.", line)]
-        say("\n".join([f"[ERROR] The main thread of process {pid}:", *(own or dump.splitlines())[:STACK_LINES]]))
-    say(f"[ERROR] Maven has said nothing for {limit} seconds (SILENCE), so the build is ended. The log has all threads.")
-    say(f"[ERROR] Test classes that have not ended: {', '.join(+running) or 'none'}")
+        lines += [f"The main thread of process {pid}:", *(own or dump.splitlines())[:STACK_LINES]]
+    return Report("\n".join(lines) + "\n", "".join(f"\nAll threads of process {pid}:\n{dump}" for pid, dump in dumps.items()))
 
 
 def kill(processes: list[Process]) -> None:
     """The JVMs first: the scripts that run the tests' servers then stop them, and delete their files."""
-    send_kill(each for each in processes if each.java())
-    time.sleep(GRACE_SECONDS)
+    if jvms := [each for each in processes if each.java()]:
+        send_kill(jvms)
+        time.sleep(GRACE_SECONDS)
     send_kill(each for each in processes if not each.java())
 
 
@@ -116,31 +171,45 @@ def send_kill(processes: Iterable[Process]) -> None:
             os.kill(each.pid, signal.SIGKILL)
 
 
-def watch(command: list[str], limit: int) -> int:
-    running: Counter[str] = Counter()
-    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as maven:
+def watch_maven(command: list[str], log_file: Path) -> int:
+    limit = silence()
+    progress = Progress()
+    with log_file.open("wb", buffering=0) as log:
+        maven = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
         assert maven.stdout
-        if follow(maven.stdout.fileno(), limit, running):
-            return maven.wait()
         try:
-            processes = process_tree(maven.pid)
-            report(limit, running, processes)
-            kill(processes)
+            progress.follow(Output(maven.stdout.fileno(), limit), log)
+            return maven.wait()
+        except TimeoutError:
+            report = end(maven.pid)
+            log.write((report.all_threads + report.summary).encode())
+            say(f"{report.summary}Maven has said nothing for {limit} seconds (SILENCE), so the build is ended. {log_file} has all threads.")
+            say(f"Test classes that have not ended: {', '.join(+progress.running) or 'none'}")
+            return 1
         finally:
             maven.kill()
+
+
+def watch_step(command: list[str]) -> int:
+    limit = 2 * silence()
+    step = subprocess.Popen(command)
+    try:
+        return step.wait(limit)
+    except subprocess.TimeoutExpired:
+        say(f"{end(step.pid).summary}`{' '.join(command)}` has not finished in {limit} seconds (twice SILENCE), so it is ended.")
         return 1
+    finally:
+        step.kill()
 
 
 def main() -> int:
-    # Ctrl-C reaches Maven too, and needs no traceback.
+    # Ctrl-C reaches the command too, and needs no traceback.
     signal.signal(signal.SIGINT, signal.SIG_DFL)
-    seconds = os.environ.get("SILENCE") or DEFAULT_SILENCE
-    if not re.fullmatch(r"[1-9][0-9]{0,5}", seconds):
-        sys.exit(f'[ERROR] SILENCE is "{seconds}": give a number of seconds from 1 to 999999')
+    first, *command = sys.argv[1:]
     try:
-        return watch(sys.argv[1:], int(seconds))
+        return watch_step(command) if first == "--step" else watch_maven(command, Path(first))
     except FileNotFoundError as error:
-        sys.exit(f"[ERROR] {error.filename} is missing: run `make deps`")
+        sys.exit(f"{error.filename} is missing: run `make deps`")
 
 
 if __name__ == "__main__":
