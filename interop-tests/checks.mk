@@ -7,7 +7,7 @@
 #   NAME.needs     the targets to make first; without this line, dist
 #   NAME.packages  the sets of .ci/provision.sh to install
 #   NAME.run       the command
-#   NAME.manual    why CI cannot run it. CI runs every other check each night
+#   NAME.manual    why the nightly workflow has no job for it
 #   NAME.runner    the label of its CI machine, if GitHub's will not do
 #   NAME.alias     another name
 #
@@ -173,7 +173,7 @@ terraform-test.run = deploy/terraform/test.sh $(or $(TOOLS),target/tools/terrafo
 
 service.about = runs all checks of the HTTP service, and its benchmark
 service.needs = $(filter service-%,$(ROWS)) bench-service
-service.manual = CI runs its parts one by one
+service.manual = each of its parts has a job
 
 service-clients.about = uses the service with curl, OpenSSL, Spring Vault, hvac, node-vault, PyJWT, SOPS, cosign and Vault; needs npm
 service-clients.needs = dist vault-programs

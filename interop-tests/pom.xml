@@ -221,7 +221,7 @@
   </properties>
 
   <profiles>
-    <!-- make test PART=repeats, which CI runs every night. -->
+    <!-- make test PART=repeats, for which the test workflow has a nightly job. -->
     <profile>
       <id>repeats</id>
       <properties>
