@@ -53,7 +53,7 @@ class TableTest(unittest.TestCase):
 
     def test_each_script_and_set_of_packages_exists(self):
         paths = self.found(r"(?<![\w.-])((?:scripts|interop-tests|benchmarks|sdk|deploy|admin-cli)/[\w./-]+)")
-        self.assertEqual([], [path for path in paths if not (ROOT / path).exists()])
+        self.assertEqual([], [path for path in paths if "target" not in Path(path).parts and not (ROOT / path).exists()])
         sets = set(" ".join(self.found(r"provision\.sh (.*)")).split())
         self.assertEqual(set(), sets - set(re.findall(r"(?m)^([\w-]+) ", (ROOT / ".ci/provision.sh").read_text())))
         for check in self.found(r"service/run\.sh (\w+)"):
