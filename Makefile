@@ -112,10 +112,19 @@ publish: dist  ## checks the jars by Maven Central's rules, puts them into REPOS
 		[ -n "$$url" ] || url="$(OWN_REPOSITORY)"; \
 		scripts/publish.sh "$$url" && interop-tests/consumer/run.sh "$$url"
 
+LOOP = cd scripts && LC_ALL=C.UTF-8 JAVA_HOME="$(JDK)" PRODUCT="$(PRODUCT)" python3 -B -m loop
+
+.PHONY: one
+one: | deps  ## compiles what your edits affect, and runs TEST: a class, CLASS#METHOD, or a C test
+	@$(LOOP) one
+
 .PHONY: check
-check:  ## compiles the modules that differ from main (or BASE), and ALSO these, and runs their quick tests
-	@.ci/provision.sh build test
-	@LC_ALL=C.UTF-8 JAVA_HOME=$$(scripts/build-java.sh) python3 -B scripts/check.py $(BASE:%=--base %) $(ALSO)
+check: | deps  ## runs the tests that cover what differs from main (or BASE), in whichever module they are
+	@$(LOOP) check
+
+.PHONY: coverage
+coverage: | deps  ## shows by package which Java code the tests execute, or only TEST, in all their processes
+	@$(LOOP) coverage
 
 # On the second JDK runs what depends on one: see the profile second-jdk in the poms.
 .PHONY: test
@@ -162,7 +171,7 @@ bench: $(or $(filter bench-$(WHAT),$(ROWS)),bench-core)  ## measures the library
 checks:  ## lists the long checks, which `make NAME` runs, and the benchmarks
 	@printf '  make %-22s %s\n' $(foreach row,$(LONG_CHECKS),$(row) $(call quoted,$($(row).about))) \
 		$(foreach row,$(filter bench-%,$(ROWS)),'bench WHAT=$(row:bench-%=%)' $(call quoted,$($(row).about)))
-	@printf '\nCI runs the checks every night, except:\n'
+	@printf '\nThe nightly workflow has a job for each check, except:\n'
 	@printf '  %-27s %s\n' $(foreach row,$(LONG_CHECKS),$(if $($(row).manual),$(row) $(call quoted,$($(row).manual))))
 
 # The jobs of .github/workflows/nightly.yml, in JSON.

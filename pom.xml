@@ -49,6 +49,7 @@
     <module>rest-sidecar</module>
     <module>interop-tests</module>
     <module>benchmarks</module>
+    <module>test-loop</module>
   </modules>
 
   <properties>
@@ -63,8 +64,8 @@
     <!-- Most test classes end before the optimising compiler pays; it took half of their time. -->
     <test.jvm.quick>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m ${test.jvm.memory}</test.jvm.quick>
     <test.jvm.memory>-XX:+UseSerialGC -XX:-UsePerfData -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.memory>
-    <!-- For modules whose tests also compute with the JDK's or Bouncy Castle's arithmetic. -->
-    <test.jvm.arithmetic>-XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/.mvn/optimise-arithmetic.json" ${test.jvm.memory}</test.jvm.arithmetic>
+    <!-- For modules whose tests also compute with the JDK's or Bouncy Castle's arithmetic. Nothing else is optimised, so profiling is off. -->
+    <test.jvm.arithmetic>-XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput -XX:-C1ProfileCalls -XX:-C1ProfileBranches -XX:-C1ProfileCheckcasts -XX:TypeProfileLevel=0 "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/.mvn/optimise-arithmetic.json" ${test.jvm.memory}</test.jvm.arithmetic>
     <test.jvm.access>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</test.jvm.access>
     <!-- How many test classes run at once, each in a JVM of its own: most wait for a disk or another program half of the time. -->
     <test.forks>2</test.forks>
@@ -77,6 +78,7 @@
     <c.phase>compile</c.phase>
     <c.test.phase>test</c.test.phase>
     <dist.phase>pre-integration-test</dist.phase>
+    <runtime.jars.folder>${maven.multiModuleProjectDirectory}/target/java</runtime.jars.folder>
     <second-jdk.excluded.tags>one-jdk</second-jdk.excluded.tags>
     <!-- Whether jars name those beside them, as under dist/; in a repository they do not lie there. -->
     <jar.classpath>true</jar.classpath>
@@ -573,7 +575,7 @@
               <configuration>
                 <includeScope>runtime</includeScope>
                 <!-- A folder each, because modules are built in parallel. -->
-                <outputDirectory>${maven.multiModuleProjectDirectory}/target/java/${project.artifactId}</outputDirectory>
+                <outputDirectory>${runtime.jars.folder}/${project.artifactId}</outputDirectory>
                 <overWriteSnapshots>true</overWriteSnapshots>
               </configuration>
             </execution>
@@ -790,11 +792,57 @@
         <errorprone.argument>-parameters</errorprone.argument>
       </properties>
     </profile>
-    <!-- make check: a folder of its own, or the next build would take its classes for checked. -->
+    <!--
+      For scripts/loop, which compiles and runs tests itself, and leaves the rest to Maven. It has a folder of its own, so that
+      no other build uses classes that Error Prone has not seen.
+    -->
     <profile>
       <id>check</id>
+      <properties>
+        <c.phase>none</c.phase>
+        <c.test.phase>none</c.test.phase>
+        <spotless.check.skip>true</spotless.check.skip>
+        <runtime.jars.folder>${maven.multiModuleProjectDirectory}/target/check/java</runtime.jars.folder>
+      </properties>
       <build>
         <directory>${project.basedir}/target/check</directory>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <skipMain>true</skipMain>
+                <skip>true</skip>
+              </configuration>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-help-plugin</artifactId>
+              <version>3.5.2</version>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-dependency-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>main</id>
+                  <configuration>
+                    <includeScope>compile</includeScope>
+                    <outputFile>${project.build.directory}/main.classpath</outputFile>
+                  </configuration>
+                </execution>
+                <execution>
+                  <id>test</id>
+                  <configuration>
+                    <includeScope>test</includeScope>
+                    <outputFile>${project.build.directory}/test.classpath</outputFile>
+                  </configuration>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
       </build>
     </profile>
     <!-- make test: what depends on the JDK runs once more, on the one in second.java.home. -->

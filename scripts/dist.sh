@@ -2,11 +2,12 @@
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# dist.sh FOLDER: lays out what Maven packaged, for this machine's architecture. Copies what changed, and makes the
-# class-data archives anew when a jar did.
+# dist.sh FOLDER [BUILD]: lays out what Maven packaged, for this machine's architecture. Copies what changed, and makes the
+# class-data archives anew when a jar did. BUILD is the name of Maven's output folders, by default target.
 set -eu
 cd "$(dirname "$0")/.."
 dist=$1
+build=${2:-target}
 jar=$(scripts/build-java.sh)/bin/jar
 case $(uname -m) in
     x86_64) machine=x86_64 accp=linux-x86_64 ;;
@@ -19,7 +20,8 @@ changed=''
 put() {
     cmp -s "$2" "$3" && return
     install -D -m "$1" "$2" "$3"
-    changed=yes
+    # The archives and the help do not depend on the C code or on the manual.
+    case $2:$3 in pkcs11-native/* | *:"$dist"/share/doc/*) ;; *) changed=yes ;; esac
 }
 
 # thin JAR: puts it without the jars nested in it, which lie next to it here.
@@ -41,11 +43,11 @@ unpack() {
     fi
 }
 
-for folder in target/java/*/; do
-    cp -pu "$folder"*.jar target/java/
+for folder in $build/java/*/; do
+    cp -pu "$folder"*.jar $build/java/
 done
-set -- target/java/*.jar pkcs11-bridge/target/ferrohsm-pkcs11-bridge.jar jca-provider/target/ferrohsm-jca.jar \
-    admin-cli/target/ferrohsm-cli.jar rest-sidecar/target/ferrohsm-service.jar pkcs11-helper/target/ferrohsm-pkcs11-helper.jar
+set -- $build/java/*.jar pkcs11-bridge/$build/ferrohsm-pkcs11-bridge.jar jca-provider/$build/ferrohsm-jca.jar \
+    admin-cli/$build/ferrohsm-cli.jar rest-sidecar/$build/ferrohsm-service.jar pkcs11-helper/$build/ferrohsm-pkcs11-helper.jar
 for file in "$dist"/lib/java/*.jar; do
     case "$* " in *"/${file##*/} "*) ;; *) rm -f "$file" ;; esac
 done
@@ -59,14 +61,14 @@ for file in "$@"; do
     esac
     put 644 "$file" "$dist/lib/java/${file##*/}"
 done
-unpack "$(ls "$PWD"/target/java/sqlite-jdbc-*.jar)" "org/sqlite/native/Linux/$machine" libsqlitejdbc.so
-unpack "$(ls "$PWD"/target/java/AmazonCorrettoCryptoProvider-*-"$accp".jar)" com/amazon/corretto/crypto/provider \
+unpack "$(ls "$PWD"/$build/java/sqlite-jdbc-*.jar)" "org/sqlite/native/Linux/$machine" libsqlitejdbc.so
+unpack "$(ls "$PWD"/$build/java/AmazonCorrettoCryptoProvider-*-"$accp".jar)" com/amazon/corretto/crypto/provider \
     libamazonCorrettoCryptoProvider.so
-unpack "$(ls "$PWD"/target/java/jffi-*-native.jar)" "jni/$machine-Linux" libjffi-1.2.so
+unpack "$(ls "$PWD"/$build/java/jffi-*-native.jar)" "jni/$machine-Linux" libjffi-1.2.so
 
 if [ -n "$changed" ] || [ ! -d "$dist/lib/java/unsigned" ]; then
-    scripts/unsign.sh target/java/bcprov-*.jar "$dist/lib/java/unsigned/bcprov.jar"
-    scripts/unsign.sh target/java/AmazonCorrettoCryptoProvider-*-"$accp".jar "$dist/lib/java/unsigned/accp.jar"
+    scripts/unsign.sh $build/java/bcprov-*.jar "$dist/lib/java/unsigned/bcprov.jar"
+    scripts/unsign.sh $build/java/AmazonCorrettoCryptoProvider-*-"$accp".jar "$dist/lib/java/unsigned/accp.jar"
     changed=yes
 fi
 

@@ -16,7 +16,7 @@ final class PlatformRule {
 
     /** The layer itself, and the parts that run on Linux only. */
     private static final Pattern EXEMPT =
-            Pattern.compile("(platform|bridge|helper|rest|benchmarks|cli/kubernetes|cli/server)/.*");
+            Pattern.compile("(platform|bridge|helper|rest|benchmarks|loop|cli/kubernetes|cli/server)/.*");
 
     private static final Pattern FORBIDDEN = Pattern.compile(String.join(
             "|",

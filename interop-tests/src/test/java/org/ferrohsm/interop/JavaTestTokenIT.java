@@ -25,6 +25,7 @@ import org.ferrohsm.interop.fixture.Programs;
 import org.ferrohsm.jca.TestProcess;
 import org.ferrohsm.jca.spec.FerroKeySpec;
 import org.ferrohsm.test.TestToken;
+import org.ferrohsm.test.TestToken;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -70,7 +71,7 @@ class JavaTestTokenIT {
         List<String> classPath = new ArrayList<>(
                 List.of(own.toString(), ClassPath.entryOf(ManyTestTokens.class).toString()));
         classPath.add(ClassPath.entryOf(FullCollection.class).toString());
-        addJars(classPath, Product.PROJECT.resolve("ferrohsm-test/target"), "ferrohsm-test-*.jar");
+        classPath.add(ClassPath.entryOf(TestToken.class).toString());
         addJars(
                 classPath,
                 Product.built().root().resolve("lib/java"),
