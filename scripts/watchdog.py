@@ -174,6 +174,7 @@ def send_kill(processes: Iterable[Process]) -> None:
 def watch_maven(command: list[str], log_file: Path) -> int:
     limit = silence()
     progress = Progress()
+    log_file.parent.mkdir(parents=True, exist_ok=True)
     with log_file.open("wb", buffering=0) as log:
         maven = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
         assert maven.stdout

@@ -46,6 +46,13 @@ def summarise(results: list[runner.Result]) -> bool:
     return not failed
 
 
+def each_ran(by_word: dict[str, list[Test]], results: list[runner.Result]) -> bool:
+    ran = {each.test for each in results if each.passed}
+    if idle := [word for word, named in by_word.items() if ran.isdisjoint(named)]:
+        print(f"{some(idle)} ran no test: no method has that name, or all were skipped.")
+    return not idle
+
+
 def one() -> bool:
     if not words("TEST"):
         sys.exit("Name a test, as in: make one TEST=TokenLifeTest, TEST='TokenLifeTest#*pin*' or, for C, TEST=test_handles")
@@ -58,10 +65,16 @@ def one() -> bool:
         return True
     build = build_for(tests, everything=False)
     results = runner.run(tests, [runner.Worker(build, jdk(), shows_output=len(tests) == 1) for _ in tests[:WORKERS]])
-    ran = {each.test for each in results if each.passed or each.failed}
-    if idle := [word for word, named in by_word.items() if ran.isdisjoint(named)]:
-        print(f"{some(idle)} ran no test: no method has that name, or all were skipped.")
-    return summarise(results) and not idle
+    return summarise(results) and each_ran(by_word, results)
+
+
+def run_other_tests(changed: list[Path]) -> list[Path]:
+    """Runs the tests of the C code and those of the Python scripts if their files have changed, and returns those files."""
+    if in_c := [file for file in changed if file.parts[0] == "pkcs11-native" and file.suffix != ".md"]:
+        make_native("test")
+    if in_python := [file for file in changed if re.fullmatch(r"scripts/(loop/)?\w+\.py|\.github/.*", file.as_posix())]:
+        maven.watched(sys.executable, "-B", "-m", "unittest", "discover", "-s", "scripts")
+    return in_c + in_python
 
 
 def check() -> bool:
@@ -81,9 +94,7 @@ def check() -> bool:
     chosen, left_out, uncovered = selector.select(changed, also, 60 * int(minutes) * WORKERS)
     print(f"Changed files: {len(changed)}. Chosen test classes: {len(chosen)}.", flush=True)
     build = build_for(chosen, everything=True)
-    in_c = [file for file in changed if file.parts[0] == "pkcs11-native" and file.suffix != ".md"]
-    if in_c or "pkcs11-native" in also:
-        make_native("test")
+    elsewhere = run_other_tests([*changed, *(Path(name, "pom.xml") for name in also)])
     results = runner.run(chosen, [runner.Worker(build, jdk()) for _ in range(WORKERS)], stops_at_failure=True)
     if not summarise(results):
         print(f"The check failed, and stopped after {len(results)} of {len(chosen)} classes.")
@@ -92,20 +103,22 @@ def check() -> bool:
     print("Left to `make test`:")
     if left_out:
         print(f"- covering tests that do not fit into MINUTES={minutes}:", some(test.file.stem for test in left_out))
-    if untested := [file for file in uncovered if file not in in_c]:
+    if untested := [file for file in uncovered if file not in elsewhere]:
         print("- changed files for which no test is known:", some(untested))
     if unrecorded := [test.file.stem for test in selector.unrecorded if test not in chosen]:
         print("- tests whose coverage is unknown until `make coverage` runs again:", some(unrecorded))
     print("- all other tests, the second JDK, Error Prone, the format check and `make lint`")
-    print("The check passed.")
+    print("The check passed." if results or elsewhere else "Everything compiles, but no test ran.")
     return True
 
 
 def measure_coverage() -> bool:
-    tests = selection.in_turns(map(catalog.named, words("TEST") or ["*Test"]))
-    passed = summarise(coverage.measure(build_for(tests, everything=True), tests, min(WORKERS, len(tests))))
+    by_word = {word: catalog.named(word) for word in words("TEST") or ["*Test"]}
+    tests = selection.in_turns(by_word.values())
+    results = coverage.measure(build_for(tests, everything=True), tests, min(WORKERS, len(tests)))
+    passed = summarise(results) and each_ran(by_word, results)
     if not words("TEST"):
-        coverage.record()
+        coverage.record(passed)
     return passed
 
 

@@ -34,9 +34,10 @@ class Build:
         self.compile_tools()
 
     def compile_tools(self) -> None:
-        """Compiles the programs of the module test-loop if they have changed, and has all classes compiled again in that case.
+        """Compiles the programs of the module test-loop if they have changed.
 
-        The same holds for the sources that stand in for parts of the JDK, which are on no class path.
+        All classes of the project then count as out of date. They also do after an edit in src/jdk-signatures, which javac
+        reads but the incremental compiler does not.
         """
         sources = files("test-loop/src/main/java/**/*.java")
         stamp, expected = TOOLS / "stamp", fingerprint(sources + files("test-loop/pom.xml", "*/src/jdk-signatures/**/*"))

@@ -60,8 +60,11 @@ def measure(build: Build, tests: list[Test], workers: int) -> list[runner.Result
     return results
 
 
-def record() -> None:
-    """Makes the last measurement the one by which `make check` chooses tests."""
+def record(passed: bool) -> None:
+    """Makes the last measurement the one by which `make check` chooses tests, unless a failed test has left it incomplete."""
+    if not passed:
+        print(f"`make check` keeps its old record. To use this incomplete one: cp {FOLDER}/*.tsv {COVERING_TESTS.parent}")
+        return
     for file in COVERING_TESTS, TEST_SECONDS:
         shutil.copy(FOLDER / file.name, file)
     print(f"Updated {COVERING_TESTS} and {TEST_SECONDS} for `make check`: commit them.")

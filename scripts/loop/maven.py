@@ -73,13 +73,25 @@ class Module:
         return TestSettings(["-ea", *shlex.split(settings.findtext("{*}argLine", "")), *properties],
                             children(settings, "{*}environmentVariables/*"), class_path)
 
-    def configuration(self, plugin: str) -> ElementTree.Element:
-        found = self.pom.find(f"{{*}}build/{{*}}plugins/*[{{*}}artifactId='maven-{plugin}-plugin']/{{*}}configuration")
-        if found is None:
-            sys.exit(f"{self.name}/pom.xml has no maven-{plugin}-plugin, so `make test` would not run this test: move or rename it")
-        if unknown := sorted(children(found, "*").keys() - KNOWN_SETTINGS):
-            sys.exit(f"{self.name} sets {', '.join(unknown)} for maven-{plugin}-plugin: add support for that to scripts/loop/maven.py")
-        return found
+    def configuration(self, name: str) -> ElementTree.Element:
+        """Returns a plugin's settings. Exits if Maven would do something with them that is not followed here."""
+        plugin = self.pom.find(f"{{*}}build/{{*}}plugins/*[{{*}}artifactId='maven-{name}-plugin']")
+        if plugin is None or (settings := plugin.find("{*}configuration")) is None:
+            sys.exit(f"{self.name}/pom.xml has no maven-{name}-plugin, so `make test` would not run this test: move or rename it")
+        unknown = children(settings, "*").keys() - KNOWN_SETTINGS
+        for execution in plugin.findall("{*}executions/*"):
+            if execution.findtext("{*}id", "default").startswith("default"):
+                differing = contents(execution.findall("{*}configuration/*")) ^ contents(settings)
+                unknown |= {setting for setting, _ in differing} - {"skipITs"}
+        if unknown:
+            sys.exit(f"{self.name} sets {', '.join(sorted(unknown))} for maven-{name}-plugin in a way that scripts/loop/maven.py "
+                     "does not follow: add it there")
+        return settings
+
+
+def contents(settings: Iterable[ElementTree.Element]) -> set[tuple[str, str]]:
+    return {(setting.tag.rpartition("}")[2], str([(part.tag, (part.text or "").strip()) for part in setting.iter()]))
+            for setting in settings}
 
 
 def children(element: ElementTree.Element, path: str) -> dict[str, str]:

@@ -54,6 +54,8 @@ class Worker:
             for raw in watchdog.Output(self.jvm.stdout.fileno(), watchdog.silence()).lines():
                 line = raw.decode(errors="replace")
                 if ended := ENDED.search(line):
+                    if unfinished := line[:ended.start()]:
+                        self.keep(unfinished + "\n", output)
                     return Result(test, int(ended[1]), int(ended[2]), int(ended[3]), time.monotonic() - began, "".join(output))
                 self.keep(line, output)
             raise BrokenPipeError

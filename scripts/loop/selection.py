@@ -20,10 +20,8 @@ TEST_SECONDS = Path("test-loop/test-seconds.tsv")
 QUICK_SECONDS, SLOW_SECONDS, PACKAGING_SECONDS = 3, 20, 80
 # What the record cannot show: tests that read files, and integration tests. Both columns are regular expressions for paths.
 RULES = {
-    r"[^/]+/src/main/(java|module)/": r".*/architecture/\w+Test\.java",
     r".*\.md$": r".*/(Links|InstallLines)Test\.java",
-    r"[^/]+/src/test/java/": r".*/ThreatModelTest\.java",
-    r"[^/]+/src/dist/": r".*/(Launcher|Pkcs11Seal)IT\.java",
+    r"[^/]+/src/dist/|scripts/(dist|class-lists|unsign)\.sh": r".*/(Launcher|Pkcs11Seal)IT\.java",
     r"pkcs11-bridge/src/main/": r".*/(Calls|Daemon|PrivateDaemon)IT\.java",
     r"ferrohsm-(embedded|test)/src/main/|[^/]+/src/main/module/": r".*/Java\w+IT\.java",
     r"pkcs11-native/src/softhsm2/": r".*/DropInIT\.java",
@@ -32,6 +30,11 @@ RULES = {
     r"pkcs11-native/pq/": r"hsm-crypto/",
     r"pkcs11-native/(spec/|generator/|[a-z]+\.def)": r"hsm-values/|pkcs11-wire/",
     r"pom\.xml|\.mvn/": r".*Test\.java",
+}
+# The tests of the project's structure. They run for these files too, but say nothing of what a file does.
+STRUCTURE_RULES = {
+    r"[^/]+/src/main/(java|module)/": r".*/architecture/\w+Test\.java",
+    r"[^/]+/src/test/java/": r".*/ThreatModelTest\.java",
 }
 
 
@@ -96,7 +99,7 @@ class Selector:
         """Chooses the changed tests and the quick ones of the modules in `also`, and then others, best first, while the time lasts."""
         chosen = [test for test in self.tests if test.file in changed or (test.module in also and not self.is_slow(test))]
         by_file = {file: self.covering(file) for file in changed}
-        covering = in_turns(by_file.values())
+        covering = in_turns(tests + self.matching(STRUCTURE_RULES, file) for file, tests in by_file.items())
         for test in chain(covering, in_turns(map(self.nearby, changed))):
             if test not in chosen and self.total_seconds([*chosen, test]) <= seconds:
                 chosen.append(test)
@@ -107,8 +110,7 @@ class Selector:
 
     def covering(self, file: Path) -> list[Test]:
         """Returns the tests that execute or read a file, best first."""
-        by_rule = [test for files, tests in RULES.items() if re.match(files, file.as_posix())
-                   for test in self.tests if re.match(tests, test.file.as_posix())]
+        by_rule = self.matching(RULES, file)
         if file.parts[1:4] == ("src", "main", "java"):
             own = [test for test in self.tests if test.file.stem == f"{file.stem}Test"]
             # An interface or a new class has no recorded tests, so those of its users stand in.
@@ -127,6 +129,10 @@ class Selector:
         lists = [[test for test in self.tests if package(test.file) == package(file)], [test for test, _ in of_package.most_common()],
                  self.reaching(self.users(file)), self.unrecorded]
         return [test for test in in_turns(lists) if not test.is_integration]
+
+    def matching(self, rules: dict[str, str], file: Path) -> list[Test]:
+        return [test for files, tests in rules.items() if re.match(files, file.as_posix())
+                for test in self.tests if re.match(tests, test.file.as_posix())]
 
     def in_module(self, file: Path) -> list[Test]:
         return [test for test in self.tests if test.module == file.parts[0] and file.parts[1] in ("src", "pom.xml")]

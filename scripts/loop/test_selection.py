@@ -86,6 +86,9 @@ class SelectionTest(unittest.TestCase):
 
     def test_a_file_without_a_test_is_named(self):
         self.assertEqual(([], [], ["deploy/chart.yaml"]), select("deploy/chart.yaml"))
+        write("core/src/test/java/architecture/LayersTest.java")
+        write(orphan := "core/src/main/java/z/Orphan.java")
+        self.assertEqual((["LayersTest"], [], [orphan]), select(orphan))
 
     def test_a_class_is_slow_only_if_the_whole_class_is_tagged(self):
         self.assertEqual(["BesideTest"], select(also=["core"])[0])

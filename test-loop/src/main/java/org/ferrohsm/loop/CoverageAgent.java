@@ -25,6 +25,8 @@ public final class CoverageAgent {
     /** Starts saving to a file of its own in {@code folder}. */
     public static synchronized void premain(String folder) {
         file = Path.of(folder, ProcessHandle.current().pid() + "-" + System.nanoTime() + ".exec");
+        // The runner saves after each test class instead. It is named as text because the agent's jar has only this
+        // class.
         if (System.getProperty("sun.java.command", "").equals("org.ferrohsm.loop.TestRunner")) {
             return;
         }

@@ -79,16 +79,6 @@ public final class IncrementalCompiler {
             if (!texts.equals(read(set.sources()))) {
                 throw new CompilationFailure(set.name() + " was edited while it was compiled: run the command again");
             }
-            for (String source : differences(last.sources(), now.sources())) {
-                if (texts.containsKey(source) && !compiled.contains(source)) {
-                    throw new CompilationFailure("another file declares a class that " + source + " has: rename one");
-                }
-            }
-            for (ClassFile type : classesIn(set.output())) {
-                if (!texts.containsKey(type.source())) {
-                    throw new CompilationFailure(type.source() + " is not in its package's folder: move it there");
-                }
-            }
             now.write(stateFile);
         }
         return compiled;

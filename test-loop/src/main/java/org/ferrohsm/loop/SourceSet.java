@@ -14,6 +14,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.tools.FileObject;
+import javax.tools.ForwardingJavaFileManager;
+import javax.tools.JavaCompiler;
+import javax.tools.JavaFileManager;
+import javax.tools.JavaFileObject;
+import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /** The main sources or the test sources of one module, and how javac compiles them. */
@@ -43,18 +49,45 @@ record SourceSet(String name, Path output, List<Path> roots, List<Path> classPat
         return sources;
     }
 
-    /** Compiles these files. For the rest of the set, javac reads the sources and never the classes, which may be out of date. */
+    /**
+     * Compiles files whose classes have been deleted. For the rest of the set, javac reads the sources and never the classes,
+     * which may be out of date.
+     */
     void compile(Collection<Path> files) throws IOException, CompilationFailure {
         Files.createDirectories(output);
         List<String> arguments = new ArrayList<>(options);
         arguments.addAll(List.of("-g", "-proc:none", "-implicit:none", "-Xprefer:source", "-d", output.toString()));
-        // The manifests of some libraries name jars that do not exist. Maven does not report those either.
-        arguments.add("-Xlint:-path");
         arguments.addAll(List.of("-sourcepath", joinExisting(roots), "-classpath", joinExisting(classPath)));
-        files.forEach(file -> arguments.add(file.toString()));
-        if (ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)) != 0) {
-            throw new CompilationFailure(name + " does not compile");
+        JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
+        try (StandardJavaFileManager manager = javac.getStandardFileManager(null, null, null)) {
+            if (!javac.getTask(
+                            null, guarded(manager), null, arguments, null, manager.getJavaFileObjectsFromPaths(files))
+                    .call()) {
+                throw new CompilationFailure(name + " does not compile");
+            }
         }
+    }
+
+    /** Makes javac refuse to overwrite another file's class, or to write one whose source could not be found by its package. */
+    private JavaFileManager guarded(JavaFileManager manager) {
+        return new ForwardingJavaFileManager<>(manager) {
+            @Override
+            public JavaFileObject getJavaFileForOutput(
+                    Location location, String type, JavaFileObject.Kind kind, FileObject source) throws IOException {
+                Path classFile = Path.of(type.replace('.', '/') + kind.extension);
+                Path file = Path.of(source.getName());
+                if (roots.stream()
+                        .noneMatch(root -> root.resolve(classFile)
+                                .resolveSibling(file.getFileName())
+                                .equals(file))) {
+                    throw new IOException("the file is not in its package's folder");
+                }
+                if (Files.exists(output.resolve(classFile))) {
+                    throw new IOException("another file declares this class too");
+                }
+                return super.getJavaFileForOutput(location, type, kind, source);
+            }
+        };
     }
 
     /** Lists the files with this ending in a folder and below it, sorted. The folder need not exist. */

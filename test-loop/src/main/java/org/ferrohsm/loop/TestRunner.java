@@ -8,6 +8,8 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.regex.Pattern;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
@@ -25,6 +27,9 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
  */
 public final class TestRunner {
     private static final int STACK_LINES = 25;
+    /** Warns for each class that several modules on the class path have a junit-platform.properties. The first one counts. */
+    private static final Logger CONFIGURATION_LOG =
+            Logger.getLogger("org.junit.platform.launcher.core.LauncherConfigurationParameters");
 
     private TestRunner() {}
 
@@ -43,6 +48,7 @@ public final class TestRunner {
         BufferedReader names = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
         System.setIn(InputStream.nullInputStream());
+        CONFIGURATION_LOG.setLevel(Level.SEVERE);
         Launcher launcher = LauncherFactory.create();
         for (String name = names.readLine(); name != null; name = names.readLine()) {
             String[] parts = name.split("#", 2);
@@ -56,10 +62,12 @@ public final class TestRunner {
             CoverageAgent.endTestClass();
             TestExecutionSummary summary = listener.getSummary();
             summary.printFailuresTo(out, STACK_LINES);
+            long skipped = summary.getTestsSkippedCount()
+                    + summary.getTestsAbortedCount()
+                    + summary.getContainersSkippedCount()
+                    + summary.getContainersAbortedCount();
             out.println("[ended] " + summary.getTestsSucceededCount() + " " + summary.getTotalFailureCount() + " "
-                    + (summary.getTestsFoundCount()
-                            - summary.getTestsSucceededCount()
-                            - summary.getTestsFailedCount()));
+                    + skipped);
         }
     }
 

@@ -92,7 +92,15 @@ class IncrementalCompilerTest {
 
     @Test
     void a_second_class_of_one_name_is_refused() throws Exception {
-        write("app/Second", "class Apart { Process process; }");
+        write("app/Second", "class Apart { int other; }");
+        assertFails();
+    }
+
+    @Test
+    void a_copy_in_another_folder_that_keeps_its_package_is_refused() throws Exception {
+        Files.copy(
+                source("app/Apart"),
+                Files.createDirectory(folder.resolve("src-app/other")).resolve("Apart.java"));
         assertFails();
     }
 
