@@ -39,11 +39,14 @@ check_sources() {
         *) return 0 ;;
     esac
     failed=0
-    watch --step nice mvn -q -B -ntp -pl '!ferrohsm-bom' spotless:check || { echo 'The format check failed: run `make format`.'; failed=1; }
-    watch --step nice make -s lint || failed=1
+    # The lowest priority leaves the format check to the moments when a core is idle.
+    nice -n 19 mvn -q -B -ntp -pl '!ferrohsm-bom' spotless:check &
+    format=$!
+    nice make -s lint || failed=1
     for folder in scripts scripts/lint; do
-        watch --step nice python3 -B -m unittest discover -s "$folder" || failed=1
+        nice python3 -B -m unittest discover -s "$folder" || failed=1
     done
+    wait "$format" || { echo 'The format check failed: run `make format`.'; failed=1; }
     return "$failed"
 }
 
@@ -58,7 +61,8 @@ sources=$!
 
 status=0
 watch target/test.log mvn -B -ntp -T 3 -Dspotless.check.skip "$@" || status=$?
-if ! wait "$sources"; then
+# The linters' time limit starts only now, because Maven leaves them little of the processor.
+if ! watch --process "$sources" || ! wait "$sources"; then
     echo 'The format check or a linter failed: see target/sources.log.'
     status=1
 fi

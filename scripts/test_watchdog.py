@@ -69,7 +69,14 @@ class WatchdogTest(unittest.TestCase):
     def test_a_step_that_never_ends_fails_even_if_it_prints(self):
         status, shown = watch("--step", "while sleep 0.2; do echo retrying; done", SILENCE="1")
         self.assertEqual(1, status)
-        self.assertIn("has not finished in 2 seconds", shown)
+        self.assertIn("has not finished in 1 seconds", shown)
+
+    def test_a_background_job_keeps_its_status_unless_it_hangs(self):
+        for job, limit, status in ("sleep 0.5; exit 3", "600", 3), ("sleep 900", "1", 137):
+            script = f'({job}) & "$0" -B "$1" --process $!; wait $!'
+            result = subprocess.run(["sh", "-c", script, sys.executable, watchdog.__file__], env=os.environ | {"SILENCE": limit},
+                                    capture_output=True, timeout=600)
+            self.assertEqual(status, result.returncode, job)
 
     def test_a_limit_that_is_no_number_of_seconds_is_refused_on_the_console(self):
         for limit in ("0", "15m", "inf"):

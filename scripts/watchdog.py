@@ -4,7 +4,8 @@
 """Runs a part of the build, and ends it with a report if it hangs.
 
 watchdog.py LOG MAVEN...       keeps Maven's output in LOG, and shows errors and progress. Maven may be silent for SILENCE seconds.
-watchdog.py --step COMMAND...  shows the command's output. The command may take twice SILENCE in all.
+watchdog.py --step COMMAND...  shows the command's output. The command may take SILENCE seconds in all.
+watchdog.py --process PID      waits for a background job of the calling shell, for SILENCE seconds from now.
 
 JUnit's timeouts do not cover jqwik's properties, and Surefire's is for a whole module and names no test.
 """
@@ -192,15 +193,29 @@ def watch_maven(command: list[str], log_file: Path) -> int:
 
 
 def watch_step(command: list[str]) -> int:
-    limit = 2 * silence()
+    limit = silence()
     step = subprocess.Popen(command)
     try:
         return step.wait(limit)
     except subprocess.TimeoutExpired:
-        say(f"{end(step.pid).summary}`{' '.join(command)}` has not finished in {limit} seconds (twice SILENCE), so it is ended.")
-        return 1
+        return end_overdue(step.pid, f"`{' '.join(command)}`")
     finally:
         step.kill()
+
+
+def watch_process(pid: int) -> int:
+    deadline = time.monotonic() + silence()
+    # The parent is compared because the number of a job that ended long ago may belong to another process by now.
+    while any(each.pid == pid != os.getpid() and each.depth == 1 for each in process_tree(os.getppid())):
+        if time.monotonic() > deadline:
+            return end_overdue(pid, "The background job")
+        time.sleep(1)
+    return 0
+
+
+def end_overdue(pid: int, name: str) -> int:
+    say(f"{end(pid).summary}{name} has not finished in {silence()} seconds (SILENCE), so it is ended.")
+    return 1
 
 
 def main() -> int:
@@ -208,6 +223,8 @@ def main() -> int:
     signal.signal(signal.SIGINT, signal.SIG_DFL)
     first, *command = sys.argv[1:]
     try:
+        if first == "--process":
+            return watch_process(int(command[0]))
         return watch_step(command) if first == "--step" else watch_maven(command, Path(first))
     except FileNotFoundError as error:
         sys.exit(f"{error.filename} is missing: run `make deps`")
