@@ -78,6 +78,7 @@
               <includes>
                 <include>org/ferrohsm/core/boot/TestTokens*</include>
                 <include>org/ferrohsm/core/governance/Voter.class</include>
+                <include>org/ferrohsm/core/governance/ApproverFiles.class</include>
               </includes>
             </configuration>
           </execution>

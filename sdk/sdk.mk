@@ -5,6 +5,9 @@
 
 SDK_NAMES := $(patsubst sdk/%/Makefile,%,$(wildcard sdk/*/Makefile))
 
+# The tests end before Java's optimising compiler pays off in the service.
+sdk-test-installed: export FERROHSM_JAVA_OPTIONS := -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UseTransparentHugePages
+
 .PHONY: sdk-test
 sdk-test: dist  ## installs what the SDKs need, then lints, tests, packages and installs each, or those in SDKS
 	@sdk/conformance/service.py -- sdk/each.sh tools lint test install-test

@@ -5,7 +5,8 @@ BIN := $(OUT)/bin
 TOOLS := $(OUT)/requirements-dev.txt
 CONFORMANCE := ../conformance
 SERVICE := $(CONFORMANCE)/service.py --
-RUNNER := $(BIN)/python tests/runner.py
+# Each case makes a client, which would parse all of the system's CA certificates again. No case uses them.
+RUNNER := env SSL_CERT_FILE=/dev/null $(BIN)/python tests/runner.py
 export PYTHONPATH := $(CURDIR)/src
 export PYTHONPYCACHEPREFIX := $(OUT)/pycache
 export PIP_DISABLE_PIP_VERSION_CHECK := 1

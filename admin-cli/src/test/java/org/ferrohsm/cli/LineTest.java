@@ -24,6 +24,7 @@ import org.ferrohsm.core.boot.TestTokens;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Cku;
+import org.ferrohsm.core.governance.ApproverFiles;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.junit.jupiter.api.BeforeEach;
 
@@ -109,7 +110,7 @@ abstract class LineTest extends CliTest {
                 {"ferrohsm-policy": 1, "version": 1, "default": "allow",
                  "administration": {"approvals": [{"group": "board", "count": 1}]}, %s}
                 """.formatted(fields));
-        run(ExitCode.OK, "approver keygen %olga --passphrase env:NEXT");
+        ApproverFiles.write(folder.resolve("olga"), operator.environment().get("NEXT"));
         run(ExitCode.OK, "approver enroll olga --group board --public %olga.pub --so-pin env:SO_PIN");
         approve(run(ExitCode.APPROVAL_NEEDED, "policy apply %policy --so-pin env:SO_PIN"));
         run(ExitCode.OK, "policy apply %policy --so-pin env:SO_PIN");

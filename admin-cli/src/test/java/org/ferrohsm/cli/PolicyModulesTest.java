@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.governance.ApproverFiles;
 import org.ferrohsm.sandbox.Wasm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,7 @@ class PolicyModulesTest extends LineTest {
 
     private void enact(byte[] module) throws IOException {
         write(module, 1);
-        run(ExitCode.OK, "approver keygen %olga --passphrase env:NEXT");
+        ApproverFiles.write(folder.resolve("olga"), operator.environment().get("NEXT"));
         run(ExitCode.OK, "approver enroll olga --group board --public %olga.pub" + SO);
         approve(run(ExitCode.APPROVAL_NEEDED, "policy apply %policy" + MODULE + SO));
         run(ExitCode.OK, "policy apply %policy" + MODULE + SO);

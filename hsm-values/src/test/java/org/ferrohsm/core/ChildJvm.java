@@ -5,6 +5,7 @@ package org.ferrohsm.core;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -18,6 +19,11 @@ import java.util.stream.Stream;
 
 /** Another process on the classes of the tests, with their JDK; its stderr is that of the tests. */
 public final class ChildJvm {
+    /** Options for large memory pages, which save a JVM that ends soon a tenth of its time. Only Linux has them. */
+    public static final String LARGE_PAGES = System.getProperty("os.name", "").equals("Linux")
+            ? "-XX:+UseTransparentHugePages -Xlog:pagesize=off"
+            : "-XX:-UseLargePages";
+
     private static final String NATIVE = "ferrohsm.native.dir";
     private static final String DIRECTIVES = "optimise-arithmetic.json";
     /** Java opens every jar to look for services. Jars from the repository stay out, unless the product or JUnit needs them. */
@@ -70,13 +76,23 @@ public final class ChildJvm {
                 "-Djava.locale.providers=HOST",
                 "-cp",
                 CLASS_PATH));
+        options.addAll(List.of(LARGE_PAGES.split(" ")));
         if (System.getProperty(NATIVE) != null) {
             options.add("-D" + NATIVE + "=" + System.getProperty(NATIVE));
         }
         return options;
     }
 
-    /** The command line of such a JVM; {@code words} are more options, the main class and its arguments. */
+    /** Returns the compiler and memory options of the tests' own JVM, for another one that also computes for many seconds. */
+    public static List<String> longRunOptions() {
+        List<String> options = new ArrayList<>(List.of("-XX:TieredStopAtLevel=4"));
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(option -> option.startsWith("-XX:") || option.startsWith("-Xlog:"))
+                .forEach(options::add);
+        return options;
+    }
+
+    /** The command line of a JVM that ends soon; {@code words} are more options, the main class and its arguments. */
     public static List<String> command(String... words) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -104,7 +120,9 @@ public final class ChildJvm {
                     Path.of(System.getProperty("project.folder"), ".mvn", DIRECTIVES),
                     folder.resolve(DIRECTIVES),
                     StandardCopyOption.REPLACE_EXISTING);
-            return "-XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput -XX:CompilerDirectivesFile=" + directives;
+            return "-XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput -XX:-C1ProfileCalls -XX:-C1ProfileBranches"
+                    + " -XX:-C1ProfileCheckcasts -XX:TypeProfileLevel=0 " + LARGE_PAGES + " -XX:CompilerDirectivesFile="
+                    + directives;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

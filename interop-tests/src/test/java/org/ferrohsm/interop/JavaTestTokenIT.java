@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.ferrohsm.core.ChildJvm;
 import org.ferrohsm.core.FullCollection;
 import org.ferrohsm.interop.fixture.ClassPath;
 import org.ferrohsm.interop.fixture.ManyTestTokens;
@@ -24,7 +25,6 @@ import org.ferrohsm.interop.fixture.Product;
 import org.ferrohsm.interop.fixture.Programs;
 import org.ferrohsm.jca.TestProcess;
 import org.ferrohsm.jca.spec.FerroKeySpec;
-import org.ferrohsm.test.TestToken;
 import org.ferrohsm.test.TestToken;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -76,9 +76,9 @@ class JavaTestTokenIT {
                 classPath,
                 Product.built().root().resolve("lib/java"),
                 "{ferrohsm-jca,hsm-client,pkcs11-wire,hsm-values}*.jar");
-        List<String> command = List.of(
-                TestProcess.jdk("java"),
-                "-XX:TieredStopAtLevel=1",
+        List<String> command = new ArrayList<>(List.of(TestProcess.jdk("java")));
+        command.addAll(ChildJvm.longRunOptions());
+        command.addAll(List.of(
                 "-XX:+UseSerialGC",
                 "-XX:MarkSweepAlwaysCompactCount=1",
                 "-Xmx1g",
@@ -86,7 +86,7 @@ class JavaTestTokenIT {
                 "-Djava.io.tmpdir=" + home,
                 "-cp",
                 String.join(":", classPath),
-                ManyTestTokens.class.getName());
+                ManyTestTokens.class.getName()));
         Programs.run(home, environment, command)
                 .succeeded()
                 .says("encrypted to 20 bytes")

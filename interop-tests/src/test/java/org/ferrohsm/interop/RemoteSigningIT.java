@@ -24,6 +24,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ferrohsm.cli.Main;
 import org.ferrohsm.cli.input.ConsoleTerminal;
+import org.ferrohsm.core.governance.ApproverFiles;
 import org.ferrohsm.interop.fixture.GitHubDouble;
 import org.ferrohsm.interop.fixture.Home;
 import org.ferrohsm.interop.fixture.Outcome;
@@ -75,7 +76,7 @@ class RemoteSigningIT {
                             "approvals": [{"group": "release", "count": 2}]}]}
                 """.getBytes(UTF_8));
         for (String name : List.of("ann", "bob")) {
-            operator("approver keygen @/%s.key --passphrase env:PIN".formatted(name));
+            ApproverFiles.write(folder.resolve(name + ".key"), Home.PIN);
             operator("approver enroll %1$s-laptop --person %1$s --group release --public @/%1$s.key.pub".formatted(name)
                     + SO);
         }

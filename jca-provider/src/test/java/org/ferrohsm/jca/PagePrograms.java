@@ -24,6 +24,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.crypto.KeyGenerator;
 import javax.tools.ToolProvider;
+import org.ferrohsm.core.ChildJvm;
 import org.ferrohsm.jca.key.OpaqueKey;
 import org.ferrohsm.jca.spec.FerroKeySpec;
 import org.ferrohsm.jca.spec.KeyUsage;
@@ -60,14 +61,9 @@ public final class PagePrograms {
                 }
             }
         }
-        List<String> command = new ArrayList<>(List.of(
-                TestProcess.jdk("java"),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-cp",
-                TestProcess.classPath(),
-                PagePrograms.class.getName(),
-                sources.toString()));
+        List<String> command = new ArrayList<>(List.of(TestProcess.jdk("java")));
+        command.addAll(ChildJvm.longRunOptions());
+        command.addAll(List.of("-cp", TestProcess.classPath(), PagePrograms.class.getName(), sources.toString()));
         command.addAll(configurations);
         TestProcess.Result result = TestProcess.run(folder, Map.of("PIN", pin), command);
         if (result.status() != 0) {

@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.ferrohsm.core.governance.ApproverFiles;
+import org.ferrohsm.interop.fixture.Home;
 import org.ferrohsm.interop.fixture.Outcome;
 import org.ferrohsm.store.fixture.PostgresServer;
 
@@ -130,7 +132,7 @@ final class Cluster implements AutoCloseable {
         first().home.write("policy.json", POLICY.getBytes(UTF_8));
         admin("key generate --type hmac:256 --label web-approved --pin env:PIN --token governed")
                 .succeeded();
-        admin("approver keygen ann.key --passphrase env:PIN").succeeded();
+        ApproverFiles.write(first().home.file("ann.key"), Home.PIN);
         asOfficer("governed", "approver enroll ann --group officers --public ann.key.pub");
         admin("policy apply policy.json --so-pin env:SO_PIN --token governed").failed();
         approve(" --file policy.json");

@@ -34,6 +34,7 @@ import javax.crypto.SecretKey;
 import org.ferrohsm.core.ChildJvm;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
+import org.ferrohsm.core.governance.ApproverFiles;
 import org.ferrohsm.interop.walk.Node;
 import org.ferrohsm.jca.FerroHsmProvider;
 import org.ferrohsm.jca.approval.ApprovalRequiredException;
@@ -73,7 +74,7 @@ class RemoteProviderTest {
         nodes.admin().asUser("key generate --type ec:P-256 --label web-release").succeeded();
         for (String name : List.of("ann", "bob")) {
             Path key = nodes.admin().file(name + ".key");
-            nodes.admin().run("approver keygen {} --passphrase env:PIN", key).succeeded();
+            ApproverFiles.write(key, nodes.admin().environment().get("PIN"));
             nodes.admin()
                     .asOfficer("approver enroll {} --group release --public {}.pub", name, key)
                     .succeeded();

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.ferrohsm.client.Cryptoki;
+import org.ferrohsm.core.governance.ApproverFiles;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -322,8 +323,7 @@ class OpenPgpKeysTest {
         now = Instant.now();
         node.environment().put("PHRASE", "six words make a long passphrase");
         for (String group : List.of("admins", "signers")) {
-            node.run("approver keygen {} --passphrase env:PHRASE", node.file(group))
-                    .succeeded();
+            ApproverFiles.write(node.file(group), node.environment().get("PHRASE"));
             node.asOfficer("approver enroll {} --group {} --public {}", group, group, node.file(group + ".pub"))
                     .succeeded();
         }

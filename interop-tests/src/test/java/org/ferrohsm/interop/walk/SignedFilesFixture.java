@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.core.admin.GovernanceOperations;
 import org.ferrohsm.core.boot.TestTokens;
+import org.ferrohsm.core.governance.ApproverFiles;
 import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.Verdict;
@@ -72,8 +73,7 @@ abstract class SignedFilesFixture {
                         "FERROHSM_CREDENTIAL_FILE",
                         node.write("token", token.getBytes(UTF_8)).toString());
         node.environment().put("PHRASE", "six words make a long passphrase");
-        node.run("approver keygen {} --passphrase env:PHRASE", node.file("ann.key"))
-                .succeeded();
+        ApproverFiles.write(node.file("ann.key"), node.environment().get("PHRASE"));
         node.asOfficer("approver enroll ann --group board --public {}", node.file("ann.key.pub"))
                 .succeeded();
         ann = ApproverKey.open(

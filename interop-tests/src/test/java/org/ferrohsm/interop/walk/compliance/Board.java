@@ -15,6 +15,7 @@ import java.util.Objects;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.core.admin.GovernanceOperations;
 import org.ferrohsm.core.boot.TestTokens;
+import org.ferrohsm.core.governance.ApproverFiles;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.Verdict;
@@ -36,8 +37,7 @@ final class Board {
     Board(Node node, Path folder) throws IOException {
         this.folder = folder;
         for (String name : NAMES) {
-            node.run("approver keygen {} --passphrase env:PIN", folder.resolve(name))
-                    .succeeded();
+            ApproverFiles.write(folder.resolve(name), node.environment().get("PIN"));
             approvers.put(
                     name,
                     ApproverKey.open(new Engines(), Files.readString(folder.resolve(name)), TestTokens.pin(Node.PIN)));

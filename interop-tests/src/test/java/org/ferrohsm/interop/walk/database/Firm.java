@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.ferrohsm.core.governance.ApproverFiles;
 import org.ferrohsm.interop.walk.Answer;
 import org.ferrohsm.interop.walk.Node;
 
@@ -88,8 +89,7 @@ final class Firm {
         node.asOfficer("client add app --owner owner --keys * --allow sign,verify")
                 .succeeded();
         credential = node.asOfficer("client token app").succeeded().result().strip();
-        node.run("approver keygen {} --passphrase env:PASSPHRASE", node.file("ann.key"))
-                .succeeded();
+        ApproverFiles.write(node.file("ann.key"), node.environment().get("PASSPHRASE"));
         node.asOfficer("approver enroll ann --group all --public {}", node.file("ann.key.pub"))
                 .succeeded();
     }

@@ -20,6 +20,7 @@ import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.call.OperationKind;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.governance.ApproverFiles;
 import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.governance.approval.Vote;
@@ -82,8 +83,7 @@ final class Project implements AutoCloseable {
                         "FERROHSM_CREDENTIAL_FILE",
                         node.write("token", token.getBytes(UTF_8)).toString());
         node.environment().put("PHRASE", "six words make a long passphrase");
-        node.run("approver keygen {} --passphrase env:PHRASE", node.file("ann.key"))
-                .succeeded();
+        ApproverFiles.write(node.file("ann.key"), node.environment().get("PHRASE"));
         node.asOfficer("approver enroll ann --group board --public {}", node.file("ann.key.pub"))
                 .succeeded();
         ann = ApproverKey.open(

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ferrohsm.core.boot.TestTokens;
+import org.ferrohsm.core.governance.ApproverFiles;
 import org.ferrohsm.core.governance.people.ApproverKey;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.interop.walk.Answer;
@@ -42,7 +43,7 @@ final class ReleaseServer implements AutoCloseable {
         ReleaseServer server = new ReleaseServer(folder, new ArrayList<>());
         Node node = server.node;
         for (String name : APPROVERS) {
-            ApproverKey.Files pair = ApproverKey.generate(new Engines(), TestTokens.pin(Node.PIN));
+            ApproverKey.Files pair = ApproverFiles.generate(Node.PIN);
             node.write("keys/" + name + ".key.pub", pair.open().getBytes(UTF_8));
             server.voters.add(ApproverKey.open(new Engines(), pair.secret(), TestTokens.pin(Node.PIN)));
         }
