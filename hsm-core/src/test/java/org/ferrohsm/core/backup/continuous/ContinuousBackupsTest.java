@@ -228,6 +228,9 @@ class ContinuousBackupsTest {
             ContinuousBackups backups = fixture.hsm.continuousBackups();
             store.unmount(fixture);
             key(fixture, login(fixture), "spoilt");
+            // Waits for the first attempt to fail. It could otherwise read the intact row now, and send it after the
+            // mount.
+            backups.flush();
             long position = backups.position();
             UUID id = objects(fixture.hsm).get(0);
             store.tamper(tx -> {
@@ -283,6 +286,27 @@ class ContinuousBackupsTest {
         assertEquals(1, store.chains().size());
         assertNotEquals(first, store.chains());
         assertEquals(1, store.restoredObjects().size());
+    }
+
+    @Test
+    void an_old_chain_stays_while_the_current_one_cannot_be_restored() throws IOException {
+        store.openWithToken().close();
+        store.addKey("first");
+        List<ChainFile> old = store.files();
+        store.later = Duration.ofDays(1);
+        try (HsmFixture fixture = store.open()) {
+            fixture.hsm.continuousBackups().flush();
+            // The second chain gets a deletion that the log does not have.
+            UUID key = objects(fixture.hsm).get(0);
+            fixture.hsm.store().write(tx -> tx.deleteObject(tx.tokens().get(0).id(), key));
+        }
+        store.settings.put("backup.days", "0");
+        store.later = Duration.ofHours(47);
+        try (HsmFixture fixture = store.open()) {
+            fixture.hsm.continuousBackups().flush();
+            assertTrue(store.files().containsAll(old));
+            assertTrue(notices(fixture).contains("because a trial restore"), notices(fixture));
+        }
     }
 
     @Test

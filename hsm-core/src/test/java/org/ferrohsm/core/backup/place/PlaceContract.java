@@ -60,6 +60,7 @@ abstract class PlaceContract {
         place.add("a/x", ONE);
 
         assertFails(Kind.TAKEN, "a/x", () -> place.add("a/x", TWO));
+        assertFails(Kind.TAKEN, "a/x", () -> place.add("a/x", new byte[ONE.length]));
         assertArrayEquals(ONE, read(place, "a/x"));
     }
 
