@@ -34,5 +34,24 @@
       <version>${jacoco.version}</version>
       <classifier>runtime</classifier>
     </dependency>
+    <!-- make check finds these two on this module's class path, and runs them on the changed files. -->
+    <dependency>
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_core</artifactId>
+      <version>${errorprone.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.uber.nullaway</groupId>
+      <artifactId>nullaway</artifactId>
+      <version>${nullaway.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- So that MissingParts is compiled before these tests run. -->
+    <dependency>
+      <groupId>org.ferrohsm</groupId>
+      <artifactId>hsm-values</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

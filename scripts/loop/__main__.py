@@ -94,6 +94,7 @@ def check() -> bool:
     chosen, left_out, uncovered = selector.select(changed, also, 60 * int(minutes) * WORKERS)
     print(f"Changed files: {len(changed)}. Chosen test classes: {len(chosen)}.", flush=True)
     build = build_for(chosen, everything=True)
+    build.run_error_prone(changed)
     elsewhere = run_other_tests([*changed, *(Path(name, "pom.xml") for name in also)])
     results = runner.run(chosen, [runner.Worker(build, jdk()) for _ in range(WORKERS)], stops_at_failure=True)
     if not summarise(results):
@@ -107,7 +108,7 @@ def check() -> bool:
         print("- changed files for which no test is known:", some(untested))
     if unrecorded := [test.file.stem for test in selector.unrecorded if test not in chosen]:
         print("- tests whose coverage is unknown until `make coverage` runs again:", some(unrecorded))
-    print("- all other tests, the second JDK, Error Prone, the format check and `make lint`")
+    print("- all other tests, the second JDK, Error Prone on unchanged files, the format check and `make lint`")
     print("The check passed." if results or elsewhere else "Everything compiles, but no test ran.")
     return True
 

@@ -4,6 +4,7 @@
 import os
 import shutil
 import subprocess
+import tempfile
 from collections.abc import Iterable
 from pathlib import Path
 
@@ -30,6 +31,7 @@ def make_native(*targets: str) -> None:
 class Build:
     def __init__(self) -> None:
         self.modules = maven.prepare()
+        self.source_sets = [(module, scope) for module in self.modules.values() for scope in ("main", "test")]
         self.tool_libraries = self.modules["test-loop"].dependencies("main")
         self.compile_tools()
 
@@ -57,12 +59,24 @@ class Build:
 
     def compile(self, tested: Iterable[str]) -> None:
         """Compiles the tests of these modules, and all that they depend on."""
-        sets = [(module, scope) for module in self.modules.values() for scope in ("main", "test")]
         needed = {self.modules[name].classes("test") for name in tested}
-        for module, scope in reversed(sets):
+        for module, scope in reversed(self.source_sets):
             if module.classes(scope) in needed:
                 needed.update(module.dependencies(scope))
-        self.run_tool("IncrementalCompiler", *(source_set(module, scope) for module, scope in sets if module.classes(scope) in needed))
+        self.run_tool("IncrementalCompiler",
+                      *(source_set(module, scope) for module, scope in self.source_sets if module.classes(scope) in needed))
+
+    def run_error_prone(self, changed: list[Path]) -> None:
+        """Checks the Java files among these with Error Prone and NullAway. The classes must be up to date."""
+        jvm_options = [f"-J{word}" for word in Path(".mvn/jvm.config").read_text(encoding="utf-8").split()]
+        plugins = joined(self.modules["test-loop"].dependencies("test"))
+        for module, scope in self.source_sets:
+            if sources := [file for file in changed if file.is_relative_to(module.source_roots(scope)[0])
+                           and file.suffix == ".java" and file.is_file()]:
+                class_path = joined([module.classes(scope), *module.dependencies(scope)])
+                with tempfile.TemporaryDirectory() as output:
+                    subprocess.run([jdk() / "bin/javac", *jvm_options, *module.compiler_options(), "-Xlint:-path", "-proc:none",
+                                    "-processorpath", plugins, "-cp", class_path, "-d", output, *sources], check=True)
 
     def package(self) -> None:
         """Lays out dist/ for the integration tests. The next `make dist` puts its own jars back."""
@@ -85,6 +99,6 @@ def source_set(module: Module, scope: str) -> Path:
     """Writes the file that describes these sources to the Java class SourceSet."""
     file = module.build / f"{scope}.sources"
     lines = [f"{module.name}/src/{scope}", str(module.classes(scope)), joined(module.source_roots(scope)),
-             joined(module.dependencies(scope)), *module.compiler_options()]
+             joined(module.dependencies(scope)), *(option for option in module.compiler_options() if not option.startswith("-Xplugin:"))]
     file.write_text("\n".join(lines), encoding="utf-8")
     return file

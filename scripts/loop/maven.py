@@ -125,7 +125,7 @@ def watched(*command: str) -> None:
 
 
 def run(*arguments: str) -> None:
-    watched("mvn", "-q", "-B", "-ntp", "-Pcheck,no-error-prone", *arguments)
+    watched("mvn", "-q", "-B", "-ntp", "-Pcheck", *arguments)
 
 
 def outputs() -> Iterator[Path]:
