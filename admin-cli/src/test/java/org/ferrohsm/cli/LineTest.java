@@ -110,7 +110,7 @@ abstract class LineTest extends CliTest {
                 {"ferrohsm-policy": 1, "version": 1, "default": "allow",
                  "administration": {"approvals": [{"group": "board", "count": 1}]}, %s}
                 """.formatted(fields));
-        ApproverFiles.write(folder.resolve("olga"), operator.environment().get("NEXT"));
+        ApproverFiles.write(folder.resolve("olga"), Operator.NEXT);
         run(ExitCode.OK, "approver enroll olga --group board --public %olga.pub --so-pin env:SO_PIN");
         approve(run(ExitCode.APPROVAL_NEEDED, "policy apply %policy --so-pin env:SO_PIN"));
         run(ExitCode.OK, "policy apply %policy --so-pin env:SO_PIN");

@@ -29,6 +29,7 @@ import org.ferrohsm.core.boot.TestTokens;
 final class Operator implements Terminal {
     static final String SO_PIN = "97531864";
     static final String PIN = "24681357";
+    static final String NEXT = "11223344";
 
     /** How a run ended and what it wrote. */
     record Outcome(int code, String out, String err) {
@@ -70,7 +71,7 @@ final class Operator implements Terminal {
         environment.put("PIN", PIN);
         environment.put("SO_PIN", SO_PIN);
         environment.put("WRONG", "00000000");
-        environment.put("NEXT", "11223344");
+        environment.put("NEXT", NEXT);
     }
 
     Path configuration() {

@@ -33,7 +33,7 @@ class PolicyModulesTest extends LineTest {
 
     private void enact(byte[] module) throws IOException {
         write(module, 1);
-        ApproverFiles.write(folder.resolve("olga"), operator.environment().get("NEXT"));
+        ApproverFiles.write(folder.resolve("olga"), Operator.NEXT);
         run(ExitCode.OK, "approver enroll olga --group board --public %olga.pub" + SO);
         approve(run(ExitCode.APPROVAL_NEEDED, "policy apply %policy" + MODULE + SO));
         run(ExitCode.OK, "policy apply %policy" + MODULE + SO);

@@ -37,7 +37,7 @@ final class Board {
     Board(Node node, Path folder) throws IOException {
         this.folder = folder;
         for (String name : NAMES) {
-            ApproverFiles.write(folder.resolve(name), node.environment().get("PIN"));
+            ApproverFiles.write(folder.resolve(name), Node.PIN);
             approvers.put(
                     name,
                     ApproverKey.open(new Engines(), Files.readString(folder.resolve(name)), TestTokens.pin(Node.PIN)));

@@ -14,6 +14,8 @@ import org.ferrohsm.interop.walk.Node;
 
 /** A token with a policy, and the ordinary changes that its people make. Each leaves something that must not be undone. */
 final class Firm {
+    private static final String PASSPHRASE = "a long passphrase";
+
     static final String TOKEN = "acme";
     static final String OLD_PIN = "13572468";
     static final byte[] DATA = "the release".getBytes(UTF_8);
@@ -39,7 +41,7 @@ final class Firm {
     Firm(Node node) {
         this.node = node;
         node.environment().put("OLD_PIN", OLD_PIN);
-        node.environment().put("PASSPHRASE", "a long passphrase");
+        node.environment().put("PASSPHRASE", PASSPHRASE);
     }
 
     /** The API token of a client that has been removed. */
@@ -89,7 +91,7 @@ final class Firm {
         node.asOfficer("client add app --owner owner --keys * --allow sign,verify")
                 .succeeded();
         credential = node.asOfficer("client token app").succeeded().result().strip();
-        ApproverFiles.write(node.file("ann.key"), node.environment().get("PASSPHRASE"));
+        ApproverFiles.write(node.file("ann.key"), PASSPHRASE);
         node.asOfficer("approver enroll ann --group all --public {}", node.file("ann.key.pub"))
                 .succeeded();
     }
