@@ -71,7 +71,8 @@ class Service:
         self.url = f"https://localhost:{free_port()}"
         self.mtls_url = f"https://localhost:{free_port()}"
         self.processes: list[subprocess.Popen[bytes]] = []
-        self.env = {name: value for name, value in os.environ.items() if not name.startswith("FERROHSM_") or name == "FERROHSM_JAVA_OPTIONS"}
+        self.env = {name: value for name, value in os.environ.items()
+                    if not name.startswith("FERROHSM_") or name == "FERROHSM_JAVA_OPTIONS"}
         for name in ("HOME", "XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_RUNTIME_DIR"):
             (folder / name.lower()).mkdir(0o700)
             self.env[name] = str(folder / name.lower())
