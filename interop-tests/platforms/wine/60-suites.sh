@@ -23,7 +23,7 @@ suite() {
     # Windows cannot delete a store's mapped files before they are collected, so JUnit must not try.
     (cd "$1" && windows_java "@$(windows_path "$folder/options")" -ea -Xmx2g -Djunit.jupiter.tempdir.cleanup.mode.default=never \
         -Djava.util.logging.config.file=../jca-provider/src/test/resources/logging.properties -Dlog4j2.StatusLogger.level=OFF \
-        -XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput -XX:CompilerDirectivesFile=../.mvn/optimise-arithmetic.json \
+        -XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput "-XX:CompilerDirectivesFile=$(windows_path ../.mvn/optimise-arithmetic.json)" \
         "-Djava.io.tmpdir=$(windows_path "$folder")" Suite "$2" "$(windows_path "$folder/classes")" "$(windows_path "$RESULTS")") &
     running="$running $!"
 }

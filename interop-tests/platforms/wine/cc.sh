@@ -29,7 +29,7 @@ x86_64-w64-mingw32-gcc -static "-I$shims" "$shims/dlfcn.c" "$@" -lws2_32
 { cat "$FERROHSM_CONF" && echo "seal.key.file = Z:$HOME/.config/ferrohsm/seal.key"; } >"$FERROHSM_CONF.windows"
 export FERROHSM_CONF="Z:$FERROHSM_CONF.windows" FERROHSM_STORE="sqlite:Z:${FERROHSM_STORE#sqlite:}" FERROHSM_MODE=auto
 [ -z "$FERROHSM_REMOTE" ] || FERROHSM_REMOTE=Z:$FERROHSM_REMOTE
-FERROHSM_JAVA_OPTIONS=$(echo "$FERROHSM_JAVA_OPTIONS" | sed 's|=/|=Z:/|g')
+FERROHSM_JAVA_OPTIONS=$(echo "$FERROHSM_JAVA_OPTIONS" | sed 's|=/|=Z:/|g; s|-XX:+UseTransparentHugePages||')
 unset JAVA_HOME FERROHSM_JAVA_HOME
 errors=$(mktemp "$program.XXXXXX")
 wine "$program" "$@" 2>"$errors"
