@@ -69,12 +69,13 @@ def one() -> bool:
 
 
 def run_other_tests(changed: list[Path]) -> list[Path]:
-    """Runs the tests of the C code and those of the Python scripts if their files have changed, and returns those files."""
+    """Runs the tests of the C code and of the Python scripts after a change there. Returns the files that have such tests."""
     if in_c := [file for file in changed if file.parts[0] == "pkcs11-native" and file.suffix != ".md"]:
         make_native("test")
-    if in_python := [file for file in changed if re.fullmatch(r"scripts/(loop/)?\w+\.py|\.github/.*", file.as_posix())]:
-        maven.watched(sys.executable, "-B", "-m", "unittest", "discover", "-s", "scripts")
-    return in_c + in_python
+    scripts = [file for file in changed if re.fullmatch(r"scripts/.*\.py|\.github/.*", file.as_posix())]
+    for folder in sorted({"scripts/lint" if file.is_relative_to("scripts/lint") else "scripts" for file in scripts}):
+        maven.watched(sys.executable, "-B", "-m", "unittest", "discover", "-s", folder)
+    return in_c + [file for file in scripts if file.name.startswith("test_") or file.with_name(f"test_{file.name}").exists()]
 
 
 def check() -> bool:
@@ -109,7 +110,7 @@ def check() -> bool:
     if unrecorded := [test.file.stem for test in selector.unrecorded if test not in chosen]:
         print("- tests whose coverage is unknown until `make coverage` runs again:", some(unrecorded))
     print("- all other tests, the second JDK, Error Prone on unchanged files, the format check and `make lint`")
-    print("The check passed." if results or elsewhere else "Everything compiles, but no test ran.")
+    print("The check passed." if elsewhere or any(each.passed for each in results) else "Everything compiles, but no test of the changed files ran.")
     return True
 
 
