@@ -124,9 +124,14 @@ class AttacksIT {
                 attack("T12 unwrapped", MECHANISM, OK, a -> {
                     String key = rsa(a, and(uses(Cka.CKA_WRAP), and(new String[] {"/"}, uses(Cka.CKA_UNWRAP))))
                             .split(" ", -1)[1];
-                    String noise = "x" + "00".repeat(255) + "01";
                     String type = attribute(Cka.CKA_KEY_TYPE, Ckk.CKK_GENERIC_SECRET);
-                    return a.result("unwrap", Ckm.CKM_RSA_PKCS, NO_PARAMETER, key, noise, SECRET_KEY, type);
+                    // Bad padding gives a key of random length. One in 246 is empty, and is refused.
+                    String result = "CKR_WRAPPED_KEY_INVALID";
+                    for (int last = 1; last <= 3 && result.equals("CKR_WRAPPED_KEY_INVALID"); last++) {
+                        String noise = "x" + "00".repeat(255) + "0" + last;
+                        result = a.result("unwrap", Ckm.CKM_RSA_PKCS, NO_PARAMETER, key, noise, SECRET_KEY, type);
+                    }
+                    return result;
                 }),
                 everywhere("T13", "CKR_ENCRYPTED_DATA_INVALID", a -> {
                     String key = rsa(a, and(new String[] {"/"}, uses(Cka.CKA_DECRYPT)))
