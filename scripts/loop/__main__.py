@@ -110,7 +110,8 @@ def check() -> bool:
     if unrecorded := [test.file.stem for test in selector.unrecorded if test not in chosen]:
         print("- tests whose coverage is unknown until `make coverage` runs again:", some(unrecorded))
     print("- all other tests, the second JDK, Error Prone on unchanged files, the format check and `make lint`")
-    print("The check passed." if elsewhere or any(each.passed for each in results) else "Everything compiles, but no test of the changed files ran.")
+    has_tested = elsewhere or any(each.passed for each in results)
+    print("The check passed." if has_tested else "Everything compiles, but no test of the changed files ran.")
     return True
 
 
