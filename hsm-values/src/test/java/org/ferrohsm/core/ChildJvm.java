@@ -85,11 +85,9 @@ public final class ChildJvm {
 
     /** Returns the compiler and memory options of the tests' own JVM, for another one that also computes for many seconds. */
     public static List<String> longRunOptions() {
-        List<String> options = new ArrayList<>(List.of("-XX:TieredStopAtLevel=4"));
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(option -> option.startsWith("-XX:") || option.startsWith("-Xlog:"))
-                .forEach(options::add);
-        return options;
+                .toList();
     }
 
     /** The command line of a JVM that ends soon; {@code words} are more options, the main class and its arguments. */

@@ -25,8 +25,7 @@ public final class CoverageAgent {
     /** Starts saving to a file of its own in {@code folder}. */
     public static synchronized void premain(String folder) {
         file = Path.of(folder, ProcessHandle.current().pid() + "-" + System.nanoTime() + ".exec");
-        // The runner saves after each test class instead. It is named as text because the agent's jar has only this
-        // class.
+        // The runner saves after each test class instead. It is named as text because it is not in the agent's jar.
         if (System.getProperty("sun.java.command", "").equals("org.ferrohsm.loop.TestRunner")) {
             return;
         }
@@ -54,8 +53,7 @@ public final class CoverageAgent {
             Path written = Files.write(Path.of(file + ".new"), RT.getAgent().getExecutionData(reset));
             Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException expected) {
-            // Some tests forbid a process to write files, and compare all that it prints. Such a process goes
-            // unmeasured.
+            // The process goes unmeasured, because some tests forbid it to write files and compare all that it prints.
         }
     }
 }

@@ -69,8 +69,7 @@ public final class IncrementalCompiler {
                 classesByFolder.remove(set.output());
                 compiled.addAll(due);
             }
-            // A file that was compiled for another's sake can change its own API, as when one constant is made of
-            // another.
+            // The API of an unedited file can have changed too, as when one constant is computed from another.
             due = affectedFiles(set, last, texts, compiled);
         } while (!due.isEmpty());
 

@@ -228,8 +228,7 @@ class ContinuousBackupsTest {
             ContinuousBackups backups = fixture.hsm.continuousBackups();
             store.unmount(fixture);
             key(fixture, login(fixture), "spoilt");
-            // Waits for the first attempt to fail. It could otherwise read the intact row now, and send it after the
-            // mount.
+            // Waits for the first attempt to fail, so that it cannot send the intact row after the mount.
             backups.flush();
             long position = backups.position();
             UUID id = objects(fixture.hsm).get(0);
