@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.ferrohsm.audit.failure.FailureLog;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.log.AuditSettings;
 import org.ferrohsm.audit.log.LogEntries;
@@ -72,7 +73,8 @@ public final class AuditSearch {
                 clock,
                 System::nanoTime,
                 random,
-                folder);
+                folder,
+                FailureLog.NONE);
     }
 
     public static void main(String[] arguments) {

@@ -31,7 +31,7 @@ class PackageOrderTest {
                 new Order(
                         "hsm-audit",
                         "org.ferrohsm.audit",
-                        "disclosure > verify, search > log > tally > record > cbor, tlog"),
+                        "disclosure > verify, search > log > tally > record > cbor, failure, tlog"),
                 new Order(
                         "hsm-crypto",
                         "org.ferrohsm.crypto",

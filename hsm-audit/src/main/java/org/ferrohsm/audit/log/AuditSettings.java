@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.function.LongSupplier;
+import org.ferrohsm.audit.failure.FailureLog;
 import org.ferrohsm.audit.record.AuditOrigin;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param nanos monotonic time in nanoseconds, from any start
  * @param random for keys, nonces and ids
  * @param keyFolder where the verification key of a log that is created here goes; null if nobody is to have it
+ * @param failures where background work reports
  */
 public record AuditSettings(
         LogKey key,
@@ -25,4 +27,5 @@ public record AuditSettings(
         Clock clock,
         LongSupplier nanos,
         SecureRandom random,
-        @Nullable Path keyFolder) {}
+        @Nullable Path keyFolder,
+        FailureLog failures) {}

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.LongSupplier;
+import org.ferrohsm.audit.failure.FailureLog;
 import org.ferrohsm.audit.record.Actor;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
@@ -60,7 +61,8 @@ public final class AuditFixture {
                 clock,
                 nanos,
                 new SecureRandom(),
-                keyFolder);
+                keyFolder,
+                FailureLog.NONE);
     }
 
     static AuditEvent login() {

@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.ferrohsm.audit.failure.FailureLog;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.audit.tlog.TreeHash;
@@ -227,7 +228,8 @@ class AuditLogTest {
                 settings.clock(),
                 settings.nanos(),
                 settings.random(),
-                folder);
+                folder,
+                FailureLog.NONE);
         try (AuditLog log = AuditLog.open(store, wrong, EPOCH)) {
             assertEquals(Fault.DEVICE_ERROR, faultOf(() -> log.append(login())));
         }

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.ferrohsm.audit.failure.FailureLog;
 import org.ferrohsm.audit.log.Anchoring;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.log.AuditSettings;
@@ -61,7 +62,8 @@ final class WrittenLog implements AutoCloseable {
                 clock,
                 () -> 0,
                 random,
-                folder);
+                folder,
+                FailureLog.NONE);
         log = AuditLog.open(store, settings);
     }
 

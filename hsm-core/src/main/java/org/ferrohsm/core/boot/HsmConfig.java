@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.ferrohsm.audit.failure.FailureLog;
 import org.ferrohsm.audit.log.Anchoring;
 import org.ferrohsm.audit.log.AuditSettings;
 import org.ferrohsm.audit.log.LeaseTerms;
@@ -48,13 +49,19 @@ public final class HsmConfig {
     private final ConfigValues values;
     private final @Nullable PinCost fixedPinCost;
     private final @Nullable Supplier<SecretBytes> secrets;
+    private final FailureLog failures;
     private @Nullable SealProviders seals;
     private boolean isTrial;
 
-    private HsmConfig(ConfigValues values, @Nullable PinCost fixedPinCost, @Nullable Supplier<SecretBytes> secrets) {
+    private HsmConfig(
+            ConfigValues values,
+            @Nullable PinCost fixedPinCost,
+            @Nullable Supplier<SecretBytes> secrets,
+            FailureLog failures) {
         this.values = values;
         this.fixedPinCost = fixedPinCost;
         this.secrets = secrets;
+        this.failures = failures;
     }
 
     /**
@@ -73,7 +80,8 @@ public final class HsmConfig {
 
     /** Checks values that have been read already. */
     public static HsmConfig of(ConfigValues values) {
-        HsmConfig config = new HsmConfig(values, values.dropIn().isPresent() ? PinCost.CHEAPEST : null, null);
+        HsmConfig config =
+                new HsmConfig(values, values.dropIn().isPresent() ? PinCost.CHEAPEST : null, null, FailureLog.NONE);
         config.check();
         return config;
     }
@@ -153,12 +161,22 @@ public final class HsmConfig {
 
     /** The same, for a store that may need a passphrase or shares; see {@link SecretsUnsealer}. */
     public HsmConfig withSecrets(Supplier<SecretBytes> given) {
-        return new HsmConfig(values, fixedPinCost, given);
+        return new HsmConfig(values, fixedPinCost, given, failures);
+    }
+
+    /** Returns a configuration whose runtime reports its failures to {@code log}. */
+    public HsmConfig withFailureLog(FailureLog log) {
+        return new HsmConfig(values, fixedPinCost, secrets, log);
+    }
+
+    /** Where failures are reported: nowhere, unless {@link #withFailureLog} has said otherwise. */
+    public FailureLog failures() {
+        return failures;
     }
 
     /** For a {@link TrialCopy}. The seals stay the same instance. */
     HsmConfig forTrial(Map<ConfigKey, String> changed) {
-        HsmConfig trial = new HsmConfig(values.with(changed), fixedPinCost, secrets);
+        HsmConfig trial = new HsmConfig(values.with(changed), fixedPinCost, secrets, failures);
         trial.seals = seals();
         trial.isTrial = true;
         return trial;
@@ -223,7 +241,7 @@ public final class HsmConfig {
 
     /** The same with a cost that may be below the floor. No setting leads here. */
     HsmConfig withPinCost(PinCost cost) {
-        return new HsmConfig(values, cost, secrets);
+        return new HsmConfig(values, cost, secrets, failures);
     }
 
     public PinCost pinCost() {
@@ -385,6 +403,6 @@ public final class HsmConfig {
                 Identities.next(random),
                 "pid " + ProcessHandle.current().pid());
         Path keyFolder = uses(ConfigKey.AUDIT_KEY_FOLDER) ? auditKeyFolder() : null;
-        return new AuditSettings(root.logKey(), origin, clock, nanos, random, keyFolder);
+        return new AuditSettings(root.logKey(), origin, clock, nanos, random, keyFolder, failures);
     }
 }

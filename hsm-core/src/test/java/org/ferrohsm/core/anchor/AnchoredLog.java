@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.ferrohsm.audit.failure.FailureLog;
 import org.ferrohsm.audit.log.Anchor;
 import org.ferrohsm.audit.log.Anchoring;
 import org.ferrohsm.audit.log.AuditLog;
@@ -64,7 +65,8 @@ final class AnchoredLog implements AutoCloseable {
                 ((InstantSource) () -> Instant.now().plus(Duration.ofDays(daysAhead))).withZone(ZoneOffset.UTC),
                 System::nanoTime,
                 new SecureRandom(),
-                folder);
+                folder,
+                FailureLog.NONE);
         log = AuditLog.open(store, auditSettings);
         anchoring = new Anchoring(
                 store,
