@@ -6,6 +6,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.ferrohsm.core.backup.Progress;
 import org.ferrohsm.core.backup.continuous.ChangeNotes;
 import org.ferrohsm.core.backup.continuous.ContinuousBackups;
@@ -38,7 +39,8 @@ final class BackupParts {
         notes = ChangeNotes.attach(store, !places.isEmpty(), random);
     }
 
-    ContinuousBackups continuous(AuditParts auditing, SenderParts.Snapshots snapshots, Clock clock) {
+    ContinuousBackups continuous(
+            AuditParts auditing, SenderParts.Snapshots snapshots, Clock clock, LongSupplier nanos) {
         return new ContinuousBackups(
                 new SenderParts(
                         new Transactions(store),
@@ -52,7 +54,9 @@ final class BackupParts {
                         () -> StagingFolder.of(config),
                         Duration.ofDays(config.values().number(ConfigKey.BACKUP_DAYS)),
                         clock,
-                        random),
+                        nanos,
+                        random,
+                        config.failures()),
                 places,
                 origin());
     }

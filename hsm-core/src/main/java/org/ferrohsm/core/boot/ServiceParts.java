@@ -129,7 +129,7 @@ final class ServiceParts {
         SecureRandom random = engines.random();
         BackupParts backups = new BackupParts(config, store, random);
         auditing = AuditParts.open(config, store, config.auditSettings(root, clock, nanos, random), engines);
-        continuous = backups.continuous(auditing, this::snapshot, clock);
+        continuous = backups.continuous(auditing, this::snapshot, clock, nanos);
         AuditLog audit = auditing.log();
         leases = auditing.leases();
         time = new GovernanceTime(clock, nanos, Host.boot());

@@ -37,6 +37,7 @@ public final class ContinuousBackups implements AutoCloseable {
 
     private volatile boolean isRecorded;
     private volatile boolean othersSend;
+    private volatile boolean hasThreads;
     private volatile boolean closed;
 
     /**
@@ -58,11 +59,17 @@ public final class ContinuousBackups implements AutoCloseable {
                 .toList();
     }
 
+    /** Sends in the background from now on. */
     public void start() {
+        connect().forEach(PlaceSender::start);
+        hasThreads = true;
+    }
+
+    /** Does what {@link #start} does, but returns the senders instead of starting their threads. The caller has to step them. */
+    public List<PlaceSender> connect() {
         if (isOn()) {
             parts.entries().bind(parts.audit().id());
             parts.notes().onUrgent(change -> senders.forEach(sender -> sender.want(0, change)));
-            senders.forEach(PlaceSender::start);
         } else if (!parts.store().read(this::recorded).isEmpty()) {
             othersSend = !parts.store()
                     .read(tx -> PlaceNames.origin(parts.entries(), tx))
@@ -71,6 +78,7 @@ public final class ContinuousBackups implements AutoCloseable {
                 recordRemoval();
             }
         }
+        return senders;
     }
 
     private void recordRemoval() {
@@ -78,6 +86,7 @@ public final class ContinuousBackups implements AutoCloseable {
             record(List.of());
         } catch (HsmException e) {
             // A full disk must not keep the store from opening. The next process records it.
+            parts.failures().failed("recording that backup.to has been removed", e);
         }
     }
 
@@ -303,7 +312,10 @@ public final class ContinuousBackups implements AutoCloseable {
         senders.forEach(sender -> sender.want(position, change));
     }
 
-    /** Sends everything, for a process that is about to end. Warns if a change of keys or rights is in no place after a bounded time. */
+    /**
+     * Sends everything, for a process that is about to end. Warns if a change of keys or rights is in no place after a bounded time.
+     * Senders without threads are only asked, and send in their next steps.
+     */
     public void flush() {
         if (closed || !isOn()) {
             return;
@@ -312,6 +324,9 @@ public final class ContinuousBackups implements AutoCloseable {
         try {
             wantAll();
             senders.forEach(PlaceSender::flush);
+            if (!hasThreads) {
+                return;
+            }
             awaitUntil(() -> senders.stream().allMatch(PlaceSender::isFlushed), TIME_TO_END);
             why = hasUnsent() ? whyUnsaved() : "";
         } catch (HsmException e) {

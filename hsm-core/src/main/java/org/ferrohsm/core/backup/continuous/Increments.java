@@ -42,8 +42,6 @@ final class Increments {
     /** A file that was added this recently is not read again before the next. */
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    static final String NO_NOTES = "rows were changed without notes";
-
     private final SenderParts parts;
     private final Place place;
     private final PlaceRows rows;
@@ -55,8 +53,11 @@ final class Increments {
     private static final class Gap extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        Gap(String why) {
-            super(why, null, false, false);
+        final ChainReason reason;
+
+        Gap(ChainReason reason) {
+            super(reason.text, null, false, false);
+            this.reason = reason;
         }
     }
 
@@ -70,33 +71,33 @@ final class Increments {
     }
 
     /** Why no increment can follow, as far as the journal tells. */
-    static Optional<String> obstacle(StoreReader tx, Chain chain, Optional<Journal> stored, long records) {
+    static Optional<ChainReason> obstacle(StoreReader tx, Chain chain, Optional<Journal> stored, long records) {
         Chain.End end = chain.end();
         if (!chain.start().root().equals(Digest.of(RootKey.wrapped(tx)))) {
-            return Optional.of("the seals or the root key have changed");
+            return Optional.of(ChainReason.NEW_ROOT);
         }
         Journal journal =
                 stored.filter(known -> known.id.equals(chain.start().journal())).orElse(null);
         if (journal == null) {
-            return Optional.of(NO_NOTES);
+            return Optional.of(ChainReason.NO_NOTES);
         }
         if (journal.erased > chain.start().change()) {
-            return Optional.of("a dealing has erased a secret");
+            return Optional.of(ChainReason.SECRET_ERASED);
         }
         if (journal.gap > end.change() || journal.last < end.change() || journal.missesWriter(tx, records)) {
-            return Optional.of(NO_NOTES);
+            return Optional.of(ChainReason.NO_NOTES);
         }
         if (journal.removed > end.change()
                 || journal.last - end.change() > ChangeNotes.MOST_WAITING
                 || records - end.records() > MOST_RECORDS) {
-            return Optional.of("the place is too far behind");
+            return Optional.of(ChainReason.TOO_FAR_BEHIND);
         }
         return Optional.empty();
     }
 
     /** Sends what {@code chain} lacks and returns its new end, or notes in the store why that cannot be done. */
     Optional<Chain.End> send(Chain chain) throws IOException {
-        boolean isFresh = chain.end().equals(added) && System.nanoTime() - addedNanos < FRESH_NANOS;
+        boolean isFresh = chain.end().equals(added) && parts.nanos().getAsLong() - addedNanos < FRESH_NANOS;
         if (!isFresh && !check.hasEnd(chain)) {
             return Optional.empty();
         }
@@ -105,7 +106,7 @@ final class Increments {
             next = parts.store()
                     .read(tx -> chain.equals(rows.load(tx).chain) ? Optional.of(seal(tx, chain)) : Optional.empty());
         } catch (Gap gap) {
-            rows.updateWith(chain, (tx, state) -> state.closed = String.valueOf(gap.getMessage()));
+            rows.updateWith(chain, (tx, state) -> state.closed = gap.reason.text);
             return Optional.empty();
         }
         if (next.isEmpty()) {
@@ -122,7 +123,7 @@ final class Increments {
             return Optional.empty();
         }
         added = next.get().end;
-        addedNanos = System.nanoTime();
+        addedNanos = parts.nanos().getAsLong();
         return rows.extended(new Chain(chain.start(), next.get().end)) ? next.map(Sealed::end) : Optional.empty();
     }
 
@@ -130,12 +131,12 @@ final class Increments {
         // This authenticates the head, and with it every record that leads to it.
         parts.audit().id();
         AuditHead head = StateEntries.head(tx);
-        Journal journal = Journal.load(parts.entries(), tx).orElseThrow(() -> new Gap(NO_NOTES));
+        Journal journal = Journal.load(parts.entries(), tx).orElseThrow(() -> new Gap(ChainReason.NO_NOTES));
         obstacle(tx, chain, Optional.of(journal), head.count()).ifPresent(why -> {
             throw new Gap(why);
         });
         if (journal.dealt > chain.end().change() && !check.isKnownUnlocked()) {
-            throw new Gap("the store has begun a dealing");
+            throw new Gap(ChainReason.DEALING_BEGUN);
         }
         Chain.End end = chain.end();
         Map<Note.Name, Note.Row> changed = new LinkedHashMap<>();
@@ -143,7 +144,7 @@ final class Increments {
         for (long number = end.change() + 1; number <= journal.last; number++) {
             Note note = Note.load(parts.entries(), tx, journal, number)
                     .filter(each -> each.firstRecord() >= end.records() && each.endRecord() <= head.count())
-                    .orElseThrow(() -> new Gap(NO_NOTES));
+                    .orElseThrow(() -> new Gap(ChainReason.NO_NOTES));
             note.rows().forEach(row -> NotingWriter.add(changed, row));
             noted.set((int) (note.firstRecord() - end.records()), (int) (note.endRecord() - end.records()));
         }
@@ -165,7 +166,7 @@ final class Increments {
                 StateEntries.encodedHead(tx));
         byte[] file = increment.seal(parts.keys().get().current(), parts.random());
         if (file.length > Increment.MAX_BYTES) {
-            throw new Gap("the changes are too large for an increment");
+            throw new Gap(ChainReason.TOO_LARGE);
         }
         return new Sealed(file, after(end, increment, file));
     }
@@ -178,13 +179,13 @@ final class Increments {
         for (Note.Row row : ordered) {
             Change change = row.name().read(tx);
             if (!Note.digest(change).equals(row.digest())) {
-                throw new Gap(NO_NOTES);
+                throw new Gap(ChainReason.NO_NOTES);
             }
             bytes += change instanceof Change.StoredObject object
                     ? object.row().sealed().length
                     : change instanceof Change.Entry entry ? entry.value().length : 0;
             if (bytes > Increment.MAX_BYTES) {
-                throw new Gap("the changes are too large for an increment");
+                throw new Gap(ChainReason.TOO_LARGE);
             }
             changes.add(change);
         }
@@ -196,7 +197,7 @@ final class Increments {
         int count = (int) (head.count() - end.records());
         List<AuditRow> records = count > 0 ? tx.audit(end.records(), count) : List.of();
         if (Segments.first(tx) >= end.records()) {
-            throw new Gap("the log has been pruned");
+            throw new Gap(ChainReason.LOG_PRUNED);
         }
         Digest last = end.leaf();
         for (int i = 0; i < records.size(); i++) {
@@ -208,7 +209,7 @@ final class Increments {
                 throw damagedLog();
             }
             if (record.event().stateRoot() != null && !record.event().is(AuditAction.TOKEN_STATE) && !noted.get(i)) {
-                throw new Gap(NO_NOTES);
+                throw new Gap(ChainReason.NO_NOTES);
             }
             last = Digest.wrap(TreeHash.leaf(row.record()));
         }
@@ -219,7 +220,7 @@ final class Increments {
     }
 
     private static Gap damagedLog() {
-        return new Gap("the log's new records are damaged");
+        return new Gap(ChainReason.LOG_DAMAGED);
     }
 
     private static Chain.End after(Chain.End end, Increment increment, byte[] file) {

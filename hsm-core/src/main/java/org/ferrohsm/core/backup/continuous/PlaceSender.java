@@ -3,100 +3,94 @@
 package org.ferrohsm.core.backup.continuous;
 
 import java.io.IOException;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import org.ferrohsm.audit.record.AuditText;
 import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The thread that keeps one place up to date. It sends this process's changes of keys and rights at once, those of another process if
- * that has not done so within two seconds, and everything else once a minute. Long work goes to a {@link PlaceWorker}.
+ * Keeps one place up to date, by doing what a {@link PlacePlan} says. It sends this process's changes of keys and rights at once, those
+ * of another process if that has not done so within two seconds, and everything else once a minute. Long work goes to a {@link
+ * PlaceWorker}.
  */
-final class PlaceSender {
-    private static final long MINUTE = Duration.ofMinutes(1).toMillis();
-    private static final long DAY = Duration.ofDays(1).toMillis();
-    private static final long TRIED_EVERY = Duration.ofHours(6).toMillis();
-    private static final int TAKEOVER_STEPS = 2;
-    private static final int RECORDS_PER_INCREMENT = 20_000;
-    private static final int MOST_INCREMENTS = 5000;
-    private static final int MOST_LOST_PER_MINUTE = 5;
-
-    /** Without it, a small store would begin a chain after every few keys. */
-    private static final long LEAST_OUTWEIGHING = 16 << 20;
-
+public final class PlaceSender {
     private static final long SLOW_SECONDS = 3;
+
+    /**
+     * What a step did.
+     *
+     * @param done the actions that ended without an exception
+     * @param problem what is wrong with the place afterwards
+     * @param hasMore whether another step is due without a pause, once the worker has ended
+     */
+    public record Step(List<PlaceAction> done, Optional<String> problem, boolean hasMore) {}
+
+    private record View(PlacePlan.Stored stored, PlaceState state, boolean hasDealt) {}
 
     final Place place;
 
     private final SenderParts parts;
+    private final UUID process;
     private final PlaceRows rows;
     private final ChainCheck check;
     private final Increments increments;
+    private final PlaceProblem problem;
     private final PlaceWorker worker;
-    private final Runnable prepare;
+    private final Runnable recordSetting;
     private final Runnable onProgress;
     private final Thread thread = new Thread(this::run, "ferrohsm-backup");
+
+    // Other threads ask for work through these.
     private final Semaphore wakeUps = new Semaphore(0);
     private final AtomicLong wantedRecords = new AtomicLong();
     private final AtomicLong wantedChange = new AtomicLong();
     private final AtomicLong flushes = new AtomicLong();
     private final AtomicBoolean hasWorkEnded = new AtomicBoolean();
+    private volatile boolean stopped;
 
+    // Steps tell other threads of their progress through these.
     private volatile long flushed;
     private volatile Chain.@Nullable End saved;
-    private volatile boolean stopped;
-    private volatile @Nullable String problem;
     private volatile @Nullable Long stepBegan;
 
-    /** Whether a flush waits for this step. */
-    private boolean ending;
+    private PlacePlan.Memory memory = PlacePlan.Memory.NEW;
 
-    private int stepsBehind;
-    private long preparedMillis;
-    private long listedMillis;
-    private long lostMillis;
-    private int lostChains;
-    private boolean hasRecordedProblem;
-
-    private record View(
-            Optional<Journal> journal, PlaceState state, long records, Optional<String> obstacle, boolean isOwn) {}
-
-    /**
-     * @param prepare runs before anything is sent, and then once a second
-     * @param onProgress runs after each step
-     */
+    /** @param onProgress runs after each step */
     PlaceSender(
             SenderParts parts,
             Place place,
             List<String> allPlaces,
             UUID process,
-            Runnable prepare,
+            Runnable recordSetting,
             Runnable onProgress) {
         this.parts = parts;
         this.place = place;
-        this.prepare = prepare;
+        this.process = process;
+        this.recordSetting = recordSetting;
         this.onProgress = onProgress;
         this.rows = new PlaceRows(parts, place.name(), allPlaces);
         this.check = new ChainCheck(place, rows);
         this.increments = new Increments(parts, place, rows, check);
-        this.worker = new PlaceWorker(parts, place, rows, check, process, () -> {
+        this.problem = new PlaceProblem(parts, rows, place.name());
+        this.worker = new PlaceWorker(parts, place, rows, check, problem, process, () -> {
             hasWorkEnded.set(true);
             wakeUps.release();
         });
         thread.setDaemon(true);
     }
 
+    /** Starts the thread that calls {@link #step}. */
     void start() {
         thread.start();
     }
@@ -115,25 +109,18 @@ final class PlaceSender {
         return seconds >= SLOW_SECONDS
                 ? Optional.of(
                         "the place " + place.name() + " is slow: sending has taken " + seconds + " seconds so far")
-                : Optional.ofNullable(problem);
+                : problem.current();
     }
 
     /** The same without a place that is only slow. */
     Optional<String> failure() {
-        return Optional.ofNullable(problem);
+        return problem.current();
     }
 
     private void run() {
         try {
             while (!stopped) {
-                long asked = flushes.get();
-                ending = asked != flushed;
-                boolean isBusy = attempt();
-                if (!isBusy) {
-                    flushed = asked;
-                }
-                onProgress.run();
-                if (!isBusy || worker.isRunning()) {
+                if (!stepInBackground() || worker.isRunning()) {
                     pause();
                 }
             }
@@ -142,7 +129,17 @@ final class PlaceSender {
         }
     }
 
-    /** Waits for a second, or until there is something to do. Most who ask want what the last step has just sent. */
+    /** Returns whether there is more to do. Not even a lack of memory may end the thread, or backups would stop in silence. */
+    private boolean stepInBackground() {
+        try {
+            return step(worker::startThread).hasMore;
+        } catch (RuntimeException | Error e) {
+            problem.log(e);
+            return false;
+        }
+    }
+
+    /** Waits for a second, or until there is something to do. It ignores wake-ups for what the place already has. */
     private void pause() throws InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
         while (wakeUps.tryAcquire(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
@@ -159,67 +156,69 @@ final class PlaceSender {
         }
     }
 
-    /** Whether this thread has seen that the place has the log up to this length. It reads nothing. */
+    /** Whether a step has seen that the place has the log up to this length. It reads nothing. */
     boolean has(long records) {
         Chain.End end = saved;
         return end != null && end.records() >= records;
     }
 
-    /** Returns whether there may be more to do. Nothing may end the thread, or backups would stop in silence. */
-    private boolean attempt() {
+    /**
+     * Reads the store once, and does what is due. Only one thread may call it: the sender's own, or any other if that was not started.
+     *
+     * @param longWork runs the full backup or retention that this step begins, at once or later
+     */
+    public Step step(Executor longWork) {
+        // Whatever was wanted before this flush is in the plan, which is made afterwards.
+        long asked = flushes.get();
+        List<PlaceAction> done = new ArrayList<>();
+        boolean hasMore = false;
         try {
             stepBegan = System.nanoTime();
-            return step();
+            hasMore = planAndPerform(asked != flushed, longWork, done);
         } catch (IOException | RuntimeException | Error e) {
-            report(e);
-            return false;
+            problem.set(PlaceProblem.faultOf(e), problem.log(e));
         } finally {
             stepBegan = null;
         }
+        if (!hasMore) {
+            flushed = asked;
+        }
+        onProgress.run();
+        return new Step(List.copyOf(done), problem.current(), hasMore);
     }
 
-    private boolean step() throws IOException {
-        boolean isWorking = worker.isRunning();
+    /** Adds each action to {@code done} when it has ended, and returns whether there is more to do. */
+    private boolean planAndPerform(boolean isFlushing, Executor longWork, List<PlaceAction> done) throws IOException {
+        // The worker is read first, so that the view has the results of any work that counts as ended.
+        WorkerState working = worker.state();
         View view = parts.store().read(this::view);
-        PlaceState state = view.state;
-        Chain chain = state.chain;
-        long now = parts.clock().millis();
-        saved = chain != null && view.isOwn ? chain.end() : null;
-        if (Math.abs(now - preparedMillis) >= 1000) {
-            prepare.run();
-            preparedMillis = now;
-        }
-        worker.keepLease(state, now);
-        boolean isBusy = isWorking;
-        if (chain != null && (problem != null || Math.abs(now - listedMillis) >= MINUTE)) {
-            if (!list(state, chain)) {
-                return true;
+        Chain chain = view.stored.chain();
+        saved = chain != null && view.stored.isOwn() ? chain.end() : null;
+        PlacePlan plan = new PlacePlan(
+                view.stored,
+                new PlacePlan.Demand(wantedRecords.get(), wantedChange.get(), isFlushing, worker.wantsTrial()),
+                memory,
+                working,
+                problem.current().isPresent(),
+                parts.clock().millis(),
+                parts.nanos().getAsLong());
+        try {
+            for (PlaceAction action : plan.actions()) {
+                done.add(perform(action, plan, view, longWork));
+                if (done.contains(PlaceAction.GIVE_UP_CHAIN)) {
+                    return plan.hasMoreAfter(done);
+                }
             }
-            listedMillis = now;
+        } finally {
+            memory = plan.memoryAfter(done);
         }
-        boolean isContinued = chain != null && view.obstacle.isEmpty();
-        boolean isSent = false;
-        if (chain != null && isContinued && isDue(view, chain, now)) {
-            if (view.journal.orElseThrow().dealt > 0 && !check.isKnownUnlocked()) {
-                check.requireUnlocked();
-            }
-            Optional<Chain.End> end = increments.send(chain);
-            saved = end.orElse(null);
-            stepsBehind = 0;
-            isSent = true;
-            isBusy |= end.isEmpty() || ending || chain.end().number() == 0;
-        }
-        // Retention has to wait until a new chain has caught up with the old one.
-        if (!isWorking && !(isSent && chain != null && chain.end().number() == 0)) {
-            isBusy |= startWork(view, now);
-        }
-        Optional<Throwable> failure = worker.failure();
+        Optional<WorkerState.Failure> failure = worker.state().failure();
         if (failure.isPresent()) {
-            report(failure.get());
-        } else if (isContinued && (isSent || problem != null)) {
-            recovered(state);
+            problem.set(failure.get().fault(), failure.get().text());
+        } else if (plan.showsRecovery(done)) {
+            problem.clear(view.state);
         }
-        return isBusy;
+        return plan.hasMoreAfter(done);
     }
 
     private View view(StoreReader tx) {
@@ -227,123 +226,71 @@ final class PlaceSender {
         PlaceState state = rows.load(tx);
         long records = tx.lastAudit().orElse(-1) + 1;
         Chain chain = state.chain;
-        Optional<String> obstacle = chain == null
-                ? Optional.of("the place has no whole chain")
+        Optional<ChainReason> obstacle = chain == null
+                ? Optional.of(ChainReason.NO_CHAIN)
                 : !state.closed.isEmpty()
-                        ? Optional.of(state.closed)
+                        ? Optional.of(ChainReason.parse(state.closed))
                         : Increments.obstacle(tx, chain, journal, records);
-        return new View(journal, state, records, obstacle, state.saved(tx).isPresent());
+        return new View(
+                new PlacePlan.Stored(
+                        chain,
+                        obstacle,
+                        state.saved(tx).isPresent(),
+                        records,
+                        journal.map(known -> new PlacePlan.Notes(known.last, known.urgent)),
+                        state.triedMillis,
+                        state.worker.equals(Scopes.STORE)
+                                ? Optional.empty()
+                                : Optional.of(new PlacePlan.Lease(state.worker.equals(process), state.workerMillis))),
+                state,
+                journal.filter(known -> known.dealt > 0).isPresent());
     }
 
-    private boolean list(PlaceState state, Chain chain) throws IOException {
+    /** Returns {@code action}, or the one that has taken its place. */
+    private PlaceAction perform(PlaceAction action, PlacePlan plan, View view, Executor longWork) throws IOException {
+        boolean isFlushing = plan.demand().isFlushing();
+        return switch (action) {
+            case RECORD_SETTING -> {
+                recordSetting.run();
+                yield action;
+            }
+            case RENEW_LEASE -> {
+                worker.renewLease(plan.millis());
+                yield action;
+            }
+            case LIST_CHAIN -> list(view.state) ? action : PlaceAction.GIVE_UP_CHAIN;
+            case SEND_INCREMENT -> send(view) ? action : PlaceAction.GIVE_UP_INCREMENT;
+            case BEGIN_CHAIN ->
+                worker.beginChain(view.state, plan.whyNewChain().orElseThrow(), isFlushing, longWork)
+                        ? action
+                        : PlaceAction.AWAIT_LEASE;
+            case APPLY_RETENTION ->
+                worker.applyRetention(view.state, isFlushing, longWork) ? action : PlaceAction.AWAIT_LEASE;
+            case REFUSE_CHAIN ->
+                throw Fault.DEVICE_ERROR.because("the place " + place.name()
+                        + " keeps losing or changing files: find out what else writes to it");
+            case IDLE -> {
+                worker.forgetFailure();
+                yield action;
+            }
+            case GIVE_UP_CHAIN, GIVE_UP_INCREMENT, AWAIT_WORKER, AWAIT_LEASE, BACK_OFF -> action;
+        };
+    }
+
+    private boolean list(PlaceState state) throws IOException {
         if (!state.foreign.isEmpty() && place.list(state.foreign).isEmpty()) {
             rows.update((tx, now) -> now.foreign = "");
         }
-        return check.isListed(chain);
+        return check.isListed(Objects.requireNonNull(state.chain));
     }
 
-    private boolean isDue(View view, Chain chain, long now) {
-        Chain.End end = chain.end();
-        Journal journal = view.journal.orElseThrow();
-        stepsBehind = journal.urgent > end.change() ? stepsBehind + 1 : 0;
-        return !view.isOwn
-                || ((view.records > end.records() || journal.last > end.change())
-                        && (end.number() == 0
-                                || isWanted(view, end)
-                                || stepsBehind > TAKEOVER_STEPS
-                                || view.records - end.records() >= RECORDS_PER_INCREMENT
-                                || journal.last - end.change() >= ChangeNotes.MOST_WAITING / 4
-                                || Math.abs(now - end.millis()) >= MINUTE));
-    }
-
-    private boolean isWanted(View view, Chain.End end) {
-        return Math.min(wantedRecords.get(), view.records) > end.records()
-                || view.journal
-                        .filter(journal -> Math.min(wantedChange.get(), journal.last) > end.change())
-                        .isPresent();
-    }
-
-    /** Returns whether work has begun. */
-    private boolean startWork(View view, long now) {
-        Chain chain = view.state.chain;
-        Optional<String> why = chain == null ? view.obstacle : whyNewChain(view, chain, now);
-        if (why.isPresent()) {
-            return chain == null ? replaceLost(view, why.get(), now) : worker.beginChain(view.state, why.get(), ending);
+    private boolean send(View view) throws IOException {
+        if (view.hasDealt && !check.isKnownUnlocked()) {
+            check.requireUnlocked();
         }
-        if (!worker.wantsTrial() && Math.abs(now - view.state.triedMillis) < TRIED_EVERY) {
-            worker.nothingDue();
-            return false;
-        }
-        return worker.applyRetention(view.state, ending);
-    }
-
-    /** A place that loses every file would otherwise get one full backup after the other. */
-    private boolean replaceLost(View view, String why, long now) {
-        if (Math.abs(now - lostMillis) >= MINUTE) {
-            lostMillis = now;
-            lostChains = 0;
-        }
-        boolean isRetry = worker.failure().isPresent();
-        if (!isRetry && lostChains >= MOST_LOST_PER_MINUTE) {
-            throw Fault.DEVICE_ERROR.because(
-                    "the place " + place.name() + " keeps losing or changing files: find out what else writes to it");
-        }
-        boolean hasBegun = worker.beginChain(view.state, why, ending);
-        lostChains += hasBegun && !isRetry ? 1 : 0;
-        return hasBegun;
-    }
-
-    private Optional<String> whyNewChain(View view, Chain chain, long now) {
-        Chain.Start start = chain.start();
-        Chain.End end = chain.end();
-        long age = Math.abs(now - start.millis());
-        long urgent = view.journal.map(journal -> journal.urgent).orElse(Long.MAX_VALUE);
-        if (view.obstacle.isPresent()) {
-            // A busy node of an older release would otherwise cause one full backup after the other.
-            return view.obstacle.filter(why ->
-                    age >= MINUTE || urgent > end.change() || isWanted(view, end) || !why.equals(Increments.NO_NOTES));
-        }
-        if (end.bytes() - start.bytes() > Math.max(start.bytes(), LEAST_OUTWEIGHING)
-                || end.number() >= MOST_INCREMENTS) {
-            return Optional.of("the increments outweigh the last one");
-        }
-        return age >= DAY && urgent > start.change() ? Optional.of("the last one is a day old") : Optional.empty();
-    }
-
-    /** Tells all processes, and records the first of a series of failures. */
-    private void report(Throwable failure) {
-        String text = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
-        String why = text.contains(place.name()) ? text : "cannot back up to " + place.name() + ": " + text;
-        boolean isNew = !why.equals(problem);
-        problem = why;
-        try {
-            if (stopped || (!isNew && !parts.store().read(rows::load).problem.isEmpty())) {
-                return;
-            }
-            rows.update((tx, state) -> {
-                if (state.problem.isEmpty()) {
-                    state.failingSince = parts.clock().millis();
-                    if (!hasRecordedProblem) {
-                        rows.record(
-                                tx,
-                                failure instanceof HsmException known ? known.fault() : Fault.DEVICE_ERROR,
-                                AuditText.bounded(why));
-                    }
-                }
-                state.problem = why.substring(0, Math.min(why.length(), 2000));
-            });
-            hasRecordedProblem = true;
-        } catch (RuntimeException | Error e) {
-            // The store fails too, and its users learn that from their own calls. The status still has the problem.
-        }
-    }
-
-    private void recovered(PlaceState seen) {
-        if (problem != null || !seen.problem.isEmpty()) {
-            rows.update((tx, state) -> state.problem = "");
-        }
-        problem = null;
-        hasRecordedProblem = false;
+        Optional<Chain.End> end = increments.send(Objects.requireNonNull(view.state.chain));
+        saved = end.orElse(null);
+        return end.isPresent();
     }
 
     /** Asks for one more attempt at everything that is due, also after a failure. */
@@ -360,7 +307,7 @@ final class PlaceSender {
 
     /** Whether that has ended. While the place works, the trial may only be waiting for another process. */
     boolean hasTried() {
-        return isFlushed() && (!worker.wantsTrial() || problem != null);
+        return isFlushed() && (!worker.wantsTrial() || problem.current().isPresent());
     }
 
     /** Whether that has ended, with or without success. */
@@ -368,8 +315,9 @@ final class PlaceSender {
         return flushed == flushes.get();
     }
 
-    /** It does not interrupt, which would close the store's files. A thread that hangs in the place is left behind. */
+    /** Ends the threads without interrupting them, which would close the store's files. One that hangs in the place is left behind. */
     void stop() throws InterruptedException {
+        problem.stop();
         stopped = true;
         wakeUps.release();
         worker.stop();

@@ -3,21 +3,18 @@
 package org.ferrohsm.core.backup.continuous;
 
 import java.io.IOException;
-import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executor;
 import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.store.api.Scopes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a place's full backups and deletes its old chains, in a thread of its own, so that increments go on meanwhile. A lease in the
+ * Writes a place's full backups and deletes its old chains, outside the sender's steps, so that increments go on meanwhile. A lease in the
  * store keeps other processes from doing the same. It only saves work: nothing breaks if two have it.
  */
 final class PlaceWorker {
-    private static final long LONGEST_PAUSE_SECONDS = 60;
-
     private interface Work {
         void run(PlaceState state) throws IOException;
     }
@@ -26,29 +23,40 @@ final class PlaceWorker {
     private final PlaceRows rows;
     private final FullBackups fullBackups;
     private final Retention retention;
+    private final PlaceProblem problem;
     private final UUID process;
     private final Runnable onEnd;
 
     private volatile @Nullable Thread thread;
-    private volatile boolean isRunning;
     private volatile boolean stopped;
     private volatile boolean wantsTrial;
-    private volatile @Nullable Throwable failure;
-    private volatile long pauseSeconds;
-    private volatile long failedNanos;
-    private boolean hasTriedAtEnd;
 
-    PlaceWorker(SenderParts parts, Place place, PlaceRows rows, ChainCheck check, UUID process, Runnable onEnd) {
+    /** The work changes it once, when it ends, and the sender only while no work is running. */
+    private volatile WorkerState state = WorkerState.NEW;
+
+    PlaceWorker(
+            SenderParts parts,
+            Place place,
+            PlaceRows rows,
+            ChainCheck check,
+            PlaceProblem problem,
+            UUID process,
+            Runnable onEnd) {
         this.parts = parts;
         this.rows = rows;
         this.fullBackups = new FullBackups(parts, place, rows, check);
         this.retention = new Retention(parts, place, rows, check);
+        this.problem = problem;
         this.process = process;
         this.onEnd = onEnd;
     }
 
+    WorkerState state() {
+        return state;
+    }
+
     boolean isRunning() {
-        return isRunning;
+        return state.isRunning();
     }
 
     /** Has the next retention restore the newest chain on trial in any case. */
@@ -60,70 +68,64 @@ final class PlaceWorker {
         return wantsTrial;
     }
 
-    /** Why the last work failed. */
-    Optional<Throwable> failure() {
-        return Optional.ofNullable(failure);
+    void forgetFailure() {
+        state = state.idle();
     }
 
-    /** Says that no work is due, so that an earlier failure no longer matters. */
-    void nothingDue() {
-        failure = null;
+    /** Returns false if another process has taken the lease, or has changed the chain. */
+    boolean beginChain(PlaceState seen, ChainReason why, boolean isFlushing, Executor executor) {
+        return start(
+                seen,
+                isFlushing,
+                executor,
+                leased -> fullBackups.send(leased, why.text, (done, total) -> requireRunning()));
     }
 
-    /** Returns whether it has begun. */
-    boolean beginChain(PlaceState seen, String why, boolean isEnding) {
-        return start(seen, isEnding, state -> fullBackups.send(state, why, (done, total) -> requireRunning()));
-    }
-
-    /** Returns whether it has begun. */
-    boolean applyRetention(PlaceState seen, boolean isEnding) {
-        return start(seen, isEnding, state -> {
+    /** Returns false if another process has taken the lease, or has changed the chain. */
+    boolean applyRetention(PlaceState seen, boolean isFlushing, Executor executor) {
+        return start(seen, isFlushing, executor, leased -> {
             boolean tries = wantsTrial;
-            if (state.chain != null && retention.apply(state.chain, tries, this::requireRunning) && tries) {
+            if (leased.chain != null && retention.apply(leased.chain, tries, this::requireRunning) && tries) {
                 wantsTrial = false;
             }
         });
     }
 
-    private boolean start(PlaceState seen, boolean isEnding, Work work) {
+    private boolean start(PlaceState seen, boolean isFlushing, Executor executor, Work work) {
         long now = parts.clock().millis();
-        if (isTaken(seen, now) || (failure != null && !mayRetry(isEnding))) {
-            return false;
-        }
-        PlaceState state = rows.update((tx, current) -> {
+        PlaceState leased = rows.update((tx, current) -> {
             boolean isSame =
                     current.chain == null ? seen.chain == null : seen.chain != null && current.chain.isSame(seen.chain);
-            if (isTaken(current, now)) {
+            if (current.hasWorker(now) && !current.worker.equals(process)) {
                 return;
             }
             current.worker = isSame ? process : Scopes.STORE;
             current.workerMillis = now;
             current.workerChange = parts.notes().settle(tx).last;
         });
-        if (!state.worker.equals(process)) {
+        if (!leased.worker.equals(process)) {
             return false;
         }
-        hasTriedAtEnd = isEnding;
-        Thread started = new Thread(() -> run(work, state), "ferrohsm-backup-full");
-        started.setDaemon(true);
-        isRunning = true;
-        thread = started;
-        started.start();
+        Runnable task = () -> run(work, leased);
+        state = state.started(isFlushing);
+        executor.execute(task);
         return true;
     }
 
-    private boolean isTaken(PlaceState state, long now) {
-        return state.hasWorker(now) && !state.worker.equals(process);
+    /** Runs work in a thread for which {@link #stop} waits. */
+    void startThread(Runnable work) {
+        Thread started = new Thread(work, "ferrohsm-backup-full");
+        started.setDaemon(true);
+        started.setUncaughtExceptionHandler((ended, e) -> problem.log(e));
+        thread = started;
+        started.start();
     }
 
-    private boolean mayRetry(boolean isEnding) {
-        return isEnding ? !hasTriedAtEnd : System.nanoTime() - failedNanos >= TimeUnit.SECONDS.toNanos(pauseSeconds);
-    }
-
-    private void run(Work work, PlaceState state) {
+    private void run(Work work, PlaceState leased) {
+        WorkerState after = WorkerState.NEW;
         try {
             try {
-                work.run(state);
+                work.run(leased);
             } finally {
                 rows.update((tx, current) -> {
                     if (current.worker.equals(process)) {
@@ -131,26 +133,23 @@ final class PlaceWorker {
                     }
                 });
             }
-            failure = null;
+            after = state.idle();
         } catch (IOException | RuntimeException | Error e) {
-            // Asking a place again is cheap, but reading the whole store again is not.
-            pauseSeconds = e instanceof IOException || failure == null
-                    ? Math.min(failure == null ? 1 : pauseSeconds + 1, 5)
-                    : Math.min(2 * pauseSeconds, LONGEST_PAUSE_SECONDS);
-            failedNanos = System.nanoTime();
-            failure = e;
+            after = state.failed(
+                    PlaceProblem.faultOf(e),
+                    problem.log(e),
+                    e instanceof IOException,
+                    parts.nanos().getAsLong());
         } finally {
-            isRunning = false;
+            // Even if there is no memory for the failure, the work must not count as running.
+            state = after;
             onEnd.run();
         }
     }
 
-    void keepLease(PlaceState seen, long now) {
-        if (isRunning
-                && seen.worker.equals(process)
-                && Math.abs(now - seen.workerMillis) > PlaceState.LEASE_MILLIS / 3) {
-            rows.update((tx, state) -> state.workerMillis = state.worker.equals(process) ? now : state.workerMillis);
-        }
+    void renewLease(long now) {
+        rows.update(
+                (tx, current) -> current.workerMillis = current.worker.equals(process) ? now : current.workerMillis);
     }
 
     private void requireRunning() {

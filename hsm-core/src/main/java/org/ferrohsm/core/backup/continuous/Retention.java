@@ -103,19 +103,22 @@ final class Retention {
     }
 
     private boolean passesTrial(Chain chain, long now, Runnable beforeEach) {
+        String trial = "the trial restore from " + place.name();
         try {
             parts.trials().run(place, chain.prefix(), (done, total) -> beforeEach.run());
             rows.update((tx, state) -> state.restoredMillis = now);
+            parts.failures().succeeded(trial);
             return true;
         } catch (HsmException e) {
             beforeEach.run();
-            String why = AuditText.bounded("a trial restore of " + chain.prefix() + " failed: " + e.getMessage());
+            String text = parts.failures().failed(trial, e);
+            String why = AuditText.bounded("a trial restore of " + chain.prefix() + " failed: " + text);
             rows.updateWith(chain, (tx, state) -> {
                 state.triedMillis = now;
                 state.failedTrial = why;
                 // If a young chain fails, the next one would too, and so on without end.
                 if (e.fault() == Fault.DATA_INVALID && now - chain.start().millis() > YOUNG.toMillis()) {
-                    state.closed = "a trial restore has failed";
+                    state.closed = ChainReason.TRIAL_FAILED.text;
                 }
                 rows.record(tx, e.fault(), why);
             });

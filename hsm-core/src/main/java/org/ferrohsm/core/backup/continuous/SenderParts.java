@@ -7,8 +7,10 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
+import org.ferrohsm.audit.failure.FailureLog;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.log.Checkpoints;
 import org.ferrohsm.core.backup.BackupFile;
@@ -26,6 +28,7 @@ import org.ferrohsm.store.api.StoreWriter;
  * @param onSaved gets the length of the log that a place has, in the transaction that notes it
  * @param staging the folder in which a full backup is written first
  * @param keep how long a chain stays after a newer one has replaced it
+ * @param nanos the monotonic time
  */
 public record SenderParts(
         Transactions store,
@@ -39,7 +42,9 @@ public record SenderParts(
         Supplier<Path> staging,
         Duration keep,
         Clock clock,
-        SecureRandom random) {
+        LongSupplier nanos,
+        SecureRandom random,
+        FailureLog failures) {
     /** Checks the rows of a snapshot against the log, and writes a backup of them without its manifest. */
     @FunctionalInterface
     public interface Snapshots {

@@ -1,0 +1,129 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.boot;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.ferrohsm.audit.failure.FailureLog;
+import org.ferrohsm.audit.failure.UnexpectedFailure;
+import org.ferrohsm.audit.log.Anchoring;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.audit.tlog.SignedNote;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.backup.continuous.ContinuousBackups;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Ckf;
+import org.ferrohsm.core.ck.Ckm;
+import org.ferrohsm.core.ck.Cku;
+import org.ferrohsm.core.fixture.HsmFixture;
+import org.ferrohsm.core.fixture.SteppedTime;
+import org.ferrohsm.core.profile.ProfileRules;
+import org.ferrohsm.core.quota.Quota;
+import org.ferrohsm.core.seal.rotation.LayeredStore;
+import org.ferrohsm.core.session.Application;
+import org.ferrohsm.core.session.Caller;
+import org.ferrohsm.core.session.Session;
+import org.ferrohsm.store.api.ObjectRow;
+
+/** The services of a store as a runtime wires them, but without its background threads, and with a time that only the test moves. */
+public final class SteppedNode implements AutoCloseable {
+    /** What the failure log was told: "WORK failed" where a series begins, and "WORK works again" where it ends. */
+    public final List<String> logged = new ArrayList<>();
+
+    private final LayeredStore store;
+    private final ServiceParts parts;
+    private final Application application;
+
+    public SteppedNode(Path folder, Map<String, String> settings, SteppedTime time) {
+        Map<String, String> environment =
+                Map.of("HOME", folder.toString(), "FERROHSM_STORE", "sqlite:" + folder.resolve("store.db"));
+        HsmConfig config =
+                TestTokens.withCheapPins(HsmConfig.load(environment, settings)).withFailureLog(new Recorder());
+        EngineParts computing = EngineParts.of(config, new FailedSelfTests(config, time));
+        store = StoreOpener.unseal(config, StoreOpener.open(config, time, time::nanos), config.unsealer(), time::nanos);
+        parts = new ServiceParts(config, computing, store, time, time::nanos, ProfileRules::of);
+        application = new Application(
+                new Caller("test", 1, "test", Caller.Privilege.OWNER),
+                Quota.NONE,
+                "",
+                computing.engines().random());
+    }
+
+    public ContinuousBackups backups() {
+        return parts.continuous;
+    }
+
+    public Anchoring anchoring() {
+        return parts.auditing.anchoring();
+    }
+
+    /** Adds a key to the first token, which an {@link HsmFixture} has made. */
+    public void addKey() {
+        Session session = parts.sessions.open(
+                application, parts.slots.slotIds(true)[0], Ckf.CKF_SERIAL_SESSION | Ckf.CKF_RW_SESSION);
+        parts.sessions.login(session, Cku.CKU_USER, TestTokens.pin(HsmFixture.PIN));
+        parts.keys.generate(
+                session,
+                MechanismCall.of(Ckm.CKM_AES_KEY_GEN),
+                Template.builder()
+                        .put(Cka.CKA_TOKEN, true)
+                        .put(Cka.CKA_VALUE_LEN, 32)
+                        .build());
+        parts.sessions.close(session);
+    }
+
+    /** Deletes the first token's keys with a note for the backups, but without the record that a restore expects. */
+    public void deleteKeysWithoutRecord() {
+        store.write(tx -> {
+            List<ObjectRow> rows = new ArrayList<>();
+            tx.forEachObject(tx.tokens().get(0).id(), rows::add);
+            rows.forEach(row -> tx.deleteObject(row.token(), row.id()));
+            return true;
+        });
+    }
+
+    /** Adds a record that changes no key and no right. */
+    public void addRecord() {
+        parts.auditing.log().append(AuditEvent.of(AuditAction.LOGIN).build());
+    }
+
+    /** Adds a record, and makes a checkpoint of it. */
+    public SignedNote addCheckpoint() {
+        addRecord();
+        return parts.auditing.checkpoints().make();
+    }
+
+    @Override
+    public void close() {
+        application.close();
+        anchoring().close();
+        backups().close();
+        parts.auditing.log().close();
+        store.close();
+    }
+
+    private final class Recorder implements FailureLog {
+        private final Set<String> failing = new HashSet<>();
+
+        @Override
+        public synchronized String failed(String work, Throwable failure) {
+            if (failing.add(work)) {
+                logged.add(work + " failed");
+            }
+            return UnexpectedFailure.describe(failure);
+        }
+
+        @Override
+        public synchronized void succeeded(String work) {
+            if (failing.remove(work)) {
+                logged.add(work + " works again");
+            }
+        }
+    }
+}
