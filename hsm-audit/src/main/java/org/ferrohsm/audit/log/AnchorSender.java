@@ -10,6 +10,12 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
+import org.ferrohsm.audit.failure.FailureLog;
+import org.ferrohsm.audit.failure.UnexpectedFailure;
+import org.ferrohsm.audit.log.AnchorPlan.Comparing;
+import org.ferrohsm.audit.log.AnchorPlan.Comparison;
+import org.ferrohsm.audit.log.AnchorPlan.Resting;
+import org.ferrohsm.audit.log.AnchorPlan.Sending;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.tally.Tally;
@@ -23,22 +29,25 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenStore;
 
-/** Compares one anchor with the log and then sends it the checkpoints in its spool, in the background. It records when that fails and recovers. */
-final class AnchorSender {
-    /** The limit for one checkpoint. A round also starts no further checkpoint after this time. */
+/**
+ * Compares one anchor with the log and then sends it the checkpoints in its spool, by doing what an {@link AnchorPlan} says. It records
+ * when that fails and recovers.
+ */
+public final class AnchorSender {
+    /** The limit for fetching the anchor's checkpoints, or for sending it one. */
     private static final Duration SEND_LIMIT = Duration.ofSeconds(60);
 
     private static final Duration READ_LIMIT = Duration.ofSeconds(3);
     /** Closing a file copies all that it has gathered, perhaps in years. */
     private static final Duration CLOSE_LIMIT = Duration.ofMinutes(30);
 
-    private static final long RETRY_MILLIS = 15_000;
-
     /** How often an anchor is compared while there is nothing to send. */
     private static final Duration COMPARE_EVERY = Duration.ofHours(1);
 
     /** A program that ends sooner does not ask a server only to compare. */
     private static final Duration FIRST_COMPARISON = Duration.ofSeconds(1);
+
+    private record View(AnchorSpool.State spooled, AnchorPlan plan) {}
 
     private final Anchor anchor;
     private final AnchorSpool spool;
@@ -47,8 +56,12 @@ final class AnchorSender {
     private final TokenStore store;
     private final ExecutorService rounds;
     private final AnchorCalls calls;
+    private final FailureLog failures;
+    private final String delivering;
+    private final String comparing;
     private volatile CompletableFuture<Optional<String>> round = CompletableFuture.completedFuture(Optional.empty());
     private volatile long nextComparison;
+    private volatile AnchorPlan.State state = Resting.WELL;
 
     AnchorSender(Anchor anchor, int capacity, AnchoredTree tree) {
         this.anchor = anchor;
@@ -59,6 +72,9 @@ final class AnchorSender {
         this.store = tree.store();
         this.rounds = AnchorCalls.singleThread("ferrohsm-spool-" + anchor.name());
         this.calls = new AnchorCalls("ferrohsm-anchor-" + anchor.name());
+        this.failures = tree.settings().failures();
+        this.delivering = "the anchor " + anchor.name();
+        this.comparing = "the comparison with the anchor " + anchor.name();
     }
 
     AnchorSpool spool() {
@@ -77,6 +93,9 @@ final class AnchorSender {
             recent = calls.call(READ_LIMIT, () -> anchor.recent(origin));
         } catch (AnchorException e) {
             // An anchor that cannot be read must not stop work.
+            if (UnexpectedFailure.in(e).isPresent()) {
+                report(comparing, e);
+            }
             recent = List.of();
         }
         check.requireNewest(recent);
@@ -84,8 +103,12 @@ final class AnchorSender {
 
     /** Starts a round after the current one. It ends in bounded time, with the problem if there was one. */
     CompletableFuture<Optional<String>> start() {
+        scheduleComparison();
+        return start(() -> runRound(new Comparing()));
+    }
+
+    private void scheduleComparison() {
         nextComparison = nanos() + COMPARE_EVERY.toNanos();
-        return start(this::compareAndSend);
     }
 
     /** Closes the anchor after the current round. Only one that has a later checkpoint is, so that its successor is never empty. */
@@ -94,20 +117,22 @@ final class AnchorSender {
             if (store.read(spool::state).kept().size() <= boundary.checkpoint().size()) {
                 return Optional.of("it does not have the newest checkpoint");
             }
+            String closing = "closing the anchor " + anchor.name();
             try {
                 return calls.call(CLOSE_LIMIT, () -> {
                     anchor.closeBefore(boundary);
+                    failures.succeeded(closing);
                     return Optional.empty();
                 });
             } catch (AnchorException e) {
-                return Optional.of(String.valueOf(e.getMessage()));
+                return Optional.of(report(closing, e));
             }
         });
     }
 
     /** A round for a program that is ending, which has no time to fetch the anchor's checkpoints first. */
     CompletableFuture<Optional<String>> startLast() {
-        return start(this::send);
+        return start(() -> runRound(new Sending(nanos(), Optional.empty())));
     }
 
     private CompletableFuture<Optional<String>> start(Supplier<Optional<String>> work) {
@@ -119,11 +144,7 @@ final class AnchorSender {
     /** Starts a round if there is work, unless one is running or some process has just tried. */
     void startIfDue() {
         check.followOthers();
-        if (round.isDone()
-                && (isPending() || nanos() - nextComparison >= 0)
-                && store.read(spool::lastTry)
-                        .filter(tried -> Math.abs(now() - tried) < RETRY_MILLIS)
-                        .isEmpty()) {
+        if (round.isDone() && view(Resting.WELL).plan.action() == AnchorAction.BEGIN_ROUND) {
             round = start();
         }
     }
@@ -137,48 +158,114 @@ final class AnchorSender {
         return store.read(spool::lastTry).isEmpty();
     }
 
-    private Optional<String> compareAndSend() {
-        AnchorSpool.State before = store.read(spool::state);
+    private Optional<String> runRound(AnchorPlan.State first) {
+        state = first;
+        while (true) {
+            step();
+            if (state instanceof Resting ended) {
+                return ended.problem();
+            }
+        }
+    }
+
+    /**
+     * Does the next action, and returns it. Only one thread may call it: that of the rounds, or any other if no round is started. A call
+     * to the anchor has a thread for its time limit, and the step waits for it.
+     */
+    public AnchorAction step() {
+        AnchorPlan.State before = state;
+        // An exception ends the round.
+        state = Resting.WELL;
+        if (before instanceof Sending && rounds.isShutdown()) {
+            return AnchorAction.END_ROUND;
+        }
+        try {
+            if (before instanceof Resting) {
+                check.followOthers();
+            }
+            View view = view(before);
+            AnchorAction action = view.plan.action();
+            state = perform(action, before, view.spooled);
+            return action;
+        } catch (RuntimeException | Error e) {
+            report(delivering, e);
+            throw e;
+        }
+    }
+
+    private View view(AnchorPlan.State current) {
+        return store.read(tx -> {
+            AnchorSpool.State spooled = spool.state(tx);
+            return new View(
+                    spooled,
+                    new AnchorPlan(current, spooled.pending(), spool.lastTry(tx), nextComparison, now(), nanos()));
+        });
+    }
+
+    /** Returns the state after {@code action}. */
+    private AnchorPlan.State perform(AnchorAction action, AnchorPlan.State before, AnchorSpool.State spooled) {
+        return switch (action) {
+            case IDLE, BACK_OFF -> before;
+            case BEGIN_ROUND -> {
+                scheduleComparison();
+                yield new Comparing();
+            }
+            case COMPARE -> fetchAndCompare(spooled);
+            case SEND_CHECKPOINT -> send(before, spooled);
+            case RECORD_COMPARISON -> {
+                store.write(tx ->
+                        recordComparison(tx, ((Sending) before).comparison().orElseThrow()));
+                yield Resting.WELL;
+            }
+            case END_ROUND -> Resting.WELL;
+        };
+    }
+
+    private AnchorPlan.State fetchAndCompare(AnchorSpool.State before) {
         Optional<List<SignedNote>> notes;
         try {
             notes = fetch(before);
         } catch (AnchorException e) {
+            String problem = report(comparing, e);
             // A git anchor commits even while its server is away.
-            return before.pending() > 0 ? send() : fail(before, e);
+            return before.pending() > 0 ? new Sending(nanos(), Optional.empty()) : fail(before, problem);
         }
         try {
             OptionalLong matched =
                     notes.isEmpty() ? OptionalLong.empty() : OptionalLong.of(compare(notes.get(), before));
-            Optional<String> problem = send();
-            if (problem.isEmpty() && !rounds.isShutdown()) {
-                store.write(tx -> recordComparison(tx, before, matched));
-            }
-            return problem;
+            failures.succeeded(comparing);
+            return new Sending(nanos(), Optional.of(new Comparison(before.kept().size(), matched)));
         } catch (AnchorException e) {
-            return fail(before, e);
+            return fail(before, report(comparing, e));
         }
     }
 
-    private Optional<String> fail(AnchorSpool.State before, AnchorException failure) {
-        String problem = String.valueOf(failure.getMessage());
+    private Resting fail(AnchorSpool.State before, String problem) {
         if (!rounds.isShutdown()) {
             store.write(tx -> recordFailure(tx, before, problem));
         }
-        return Optional.of(problem);
+        return new Resting(Optional.of(problem));
     }
 
-    private Optional<List<SignedNote>> fetch(AnchorSpool.State state) throws AnchorException {
+    /** Writes a failure to the failure log, unless {@link #close} may have caused it, and returns what users may be told. */
+    private String report(String work, Throwable failure) {
+        String text = rounds.isShutdown() ? UnexpectedFailure.describe(failure) : failures.failed(work, failure);
+        // The anchor or AnchorCalls has written that message for users.
+        return failure instanceof AnchorException ? String.valueOf(failure.getMessage()) : text;
+    }
+
+    private Optional<List<SignedNote>> fetch(AnchorSpool.State spooled) throws AnchorException {
         String origin = tree.origin();
         long from = store.read(check::compared)
                 .map(AnchorCheck.Compared::size)
                 .filter(size -> size > 0)
-                .orElse(state.kept().size());
+                .orElse(spooled.kept().size());
         return calls.call(SEND_LIMIT, () -> anchor.fetch(origin, from));
     }
 
     /** Returns the size of the largest checkpoint that matches. */
-    private long compare(List<SignedNote> notes, AnchorSpool.State state) throws AnchorException {
-        long kept = state.kept().size();
+    private long compare(List<SignedNote> notes, AnchorSpool.State spooled) throws AnchorException {
+        long kept = spooled.kept().size();
         if (notes.isEmpty() && kept > 0) {
             store.write(tx -> {
                 spool.lost(tx);
@@ -193,34 +280,24 @@ final class AnchorSender {
         return check.requireMatch(notes);
     }
 
-    /** A new anchor has nothing to compare, and agrees with the log once it has taken a checkpoint. */
-    private boolean recordComparison(StoreWriter tx, AnchorSpool.State before, OptionalLong matched) {
-        boolean hasTaken = spool.state(tx).kept().size() > before.kept().size();
-        boolean isNew = matched.isPresent() && before.kept().size() == 0;
-        boolean agrees = matched.orElse(0) > 0 || (hasTaken && (isNew || anchor.checksConsistency()));
+    private boolean recordComparison(StoreWriter tx, Comparison comparison) {
+        boolean agrees = comparison.agrees(spool.state(tx).kept().size(), anchor.checksConsistency());
         if (agrees) {
-            check.saveCompared(tx, matched.orElse(0));
+            check.saveCompared(tx, comparison.matched().orElse(0));
         }
         return agrees;
     }
 
-    private Optional<String> send() {
-        long start = nanos();
-        while (!rounds.isShutdown() && nanos() - start < SEND_LIMIT.toNanos()) {
-            AnchorSpool.State state = store.read(spool::state);
-            if (state.pending() <= 0) {
-                break;
-            }
-            try {
-                sendNext(state);
-            } catch (AnchorException | RuntimeException e) {
-                String problem = String.valueOf(e.getMessage());
-                if (!rounds.isShutdown() && store.write(tx -> recordFailure(tx, state, problem))) {
-                    return Optional.of(problem);
-                }
+    private AnchorPlan.State send(AnchorPlan.State sending, AnchorSpool.State before) {
+        try {
+            sendNext(before);
+        } catch (AnchorException | RuntimeException e) {
+            String problem = report(delivering, e);
+            if (!rounds.isShutdown() && store.write(tx -> recordFailure(tx, before, problem))) {
+                return new Resting(Optional.of(problem));
             }
         }
-        return Optional.empty();
+        return sending;
     }
 
     /** Delivered now, a checkpoint from before yesterday would look timely, and hide the outage from an auditor. */
@@ -230,19 +307,19 @@ final class AnchorSender {
                 .isPresent();
     }
 
-    private void sendNext(AnchorSpool.State state) throws AnchorException {
-        long number = store.read(tx -> spool.firstFresh(tx, state, this::isStale));
+    private void sendNext(AnchorSpool.State spooled) throws AnchorException {
+        long number = store.read(tx -> spool.firstFresh(tx, spooled, this::isStale));
         SignedNote note = store.read(tx -> spool.note(tx, number)).orElse(null);
         Checkpoint checkpoint =
                 note == null ? null : tree.verified(note, tree.keys()).orElse(null);
         // A forged note would stay in the anchor for ever, and one of pruned records cannot be proven any more.
         if (note == null || checkpoint == null || checkpoint.size() < store.read(Segments::first)) {
-            store.write(tx -> spool.drop(tx, state.first()));
+            store.write(tx -> spool.drop(tx, spooled.first()));
             return;
         }
-        Frontier kept = tree.at(checkpoint.size(), state.kept());
+        Frontier kept = tree.at(checkpoint.size(), spooled.kept());
         calls.call(SEND_LIMIT, () -> {
-            anchor.keep(new AnchoredTree.Delivery(tree, note, checkpoint, state.kept(), check::requireMatch));
+            anchor.keep(new AnchoredTree.Delivery(tree, note, checkpoint, spooled.kept(), check::requireMatch));
             return true;
         });
         store.write(tx -> {
@@ -252,6 +329,7 @@ final class AnchorSender {
             spool.kept(tx, number, kept);
             return true;
         });
+        failures.succeeded(delivering);
     }
 
     /** Returns false if another process has got through to the anchor in the meantime. */
@@ -297,6 +375,7 @@ final class AnchorSender {
             }
         } catch (StoreException | HsmException e) {
             // Only a hint is lost: the checkpoints stay in the spool.
+            failures.failed("recording the state of " + delivering, e);
         }
     }
 }
