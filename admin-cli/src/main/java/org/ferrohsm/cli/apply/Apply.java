@@ -15,6 +15,7 @@ import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.Safekeeping;
 import org.ferrohsm.cli.command.ServiceAccount;
 import org.ferrohsm.cli.command.ServiceFolder;
+import org.ferrohsm.cli.command.SoPinOption;
 import org.ferrohsm.cli.command.UnknownNames;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.governance.Invitations;
@@ -40,6 +41,7 @@ import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.token.TokenLabels;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -59,12 +61,8 @@ public final class Apply extends Verb {
     @Nullable
     String only;
 
-    @Option(
-            names = "--so-pin",
-            paramLabel = "SOURCE",
-            description = "the SO PIN: env:NAME or file:PATH (default: prompt)")
-    @Nullable
-    String soPin;
+    @Mixin
+    SoPinOption soPin = new SoPinOption();
 
     @Option(
             names = "--pin",
@@ -155,7 +153,7 @@ public final class Apply extends Verb {
             UnknownNames.inNewToken(invocation).check(declared);
             return new Target(declared, Optional.empty(), -1, planned);
         }
-        try (SecretBytes secret = invocation.pins().current(soPin, "SO PIN of " + declared.label(), "--so-pin")) {
+        try (SecretBytes secret = soPin.current(invocation, declared.label())) {
             Session session = hsm.login(token.get(), Cku.CKU_SO, secret);
             Outcome planned = hsm.admin().changes().apply(session.handle(), input.declaration(), options);
             UnknownNames.in(invocation, hsm, session).check(declared);
@@ -221,7 +219,7 @@ public final class Apply extends Verb {
     private Target create(Hsm hsm, Target target, ApplyReport report) {
         String label = target.declared.label();
         boolean hasUser = pin != null || invocation.terminal().isWatched();
-        try (SecretBytes officer = invocation.pins().fresh(soPin, "SO PIN of " + label, "--so-pin");
+        try (SecretBytes officer = invocation.pins().fresh(soPin.pin, "SO PIN of " + label, "--so-pin");
                 SecretBytes user = hasUser
                         ? invocation.pins().fresh(pin, "user PIN of " + label, "--pin")
                         : SecretBytes.adopt(new byte[0])) {

@@ -15,17 +15,20 @@ public final class SoPinOption {
             names = "--so-pin",
             paramLabel = "SOURCE",
             description = "the SO PIN: env:NAME or file:PATH (default: prompt)")
-    @Nullable
-    String pin;
+    public @Nullable String pin;
 
     public boolean isGiven() {
         return pin != null;
     }
 
+    /** The SO PIN of the token with this label. */
+    public SecretBytes current(Invocation invocation, String label) {
+        return invocation.pins().current(pin, "SO PIN of " + label, "--so-pin");
+    }
+
     /** A session with the token in which the SO has logged in. */
     public Session login(Invocation invocation, Hsm hsm, Token token) {
-        try (SecretBytes secret =
-                invocation.pins().current(pin, "SO PIN of " + token.info().label(), "--so-pin")) {
+        try (SecretBytes secret = current(invocation, token.info().label())) {
             return hsm.login(token, Cku.CKU_SO, secret);
         }
     }

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.LimitNotes;
+import org.ferrohsm.cli.command.PinOption;
 import org.ferrohsm.cli.command.Plural;
 import org.ferrohsm.cli.command.ProgressBar;
 import org.ferrohsm.cli.command.UnknownNames;
@@ -31,6 +32,7 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** What all imports share: every object is tried out first, what the token already has is left out, and one report lists them. */
@@ -50,12 +52,8 @@ abstract class ImportVerb extends Verb {
         }
     }
 
-    @Option(
-            names = "--pin",
-            paramLabel = "SOURCE",
-            description = "the user PIN: env:NAME or file:PATH (default: prompt)")
-    @Nullable
-    String pin;
+    @Mixin
+    PinOption user = new PinOption();
 
     @Option(names = "--token", paramLabel = "TOKEN", description = "the existing token to import into")
     @Nullable
@@ -72,7 +70,7 @@ abstract class ImportVerb extends Verb {
     }
 
     final SecretBytes userPin() {
-        return invocation.pins().current(pin, "user PIN", "--pin");
+        return invocation.pins().current(user.pin, "user PIN", "--pin");
     }
 
     /** Whether keys keep their labels even if other keys have them. Otherwise they become those keys' next versions. */

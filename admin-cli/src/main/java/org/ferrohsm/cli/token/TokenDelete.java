@@ -5,16 +5,15 @@ package org.ferrohsm.cli.token;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.Remnants;
+import org.ferrohsm.cli.command.SoPinOption;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.input.Confirmation;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** {@code token delete}. */
 @Command(
@@ -27,12 +26,8 @@ public final class TokenDelete extends Verb {
     @Mixin
     TokenName choice = new TokenName();
 
-    @Option(
-            names = "--so-pin",
-            paramLabel = "SOURCE",
-            description = "the SO PIN: env:NAME or file:PATH (default: prompt)")
-    @Nullable
-    String soPin;
+    @Mixin
+    SoPinOption soPin = new SoPinOption();
 
     @Mixin
     Confirmation confirmation = new Confirmation();
@@ -51,8 +46,7 @@ public final class TokenDelete extends Verb {
             Token token = choice.in(hsm);
             confirmation.require(
                     invocation.terminal(), "delete the token with " + token.described() + ", and every key in it");
-            try (SecretBytes officer =
-                    invocation.pins().current(soPin, "SO PIN of " + token.info().label(), "--so-pin")) {
+            try (SecretBytes officer = soPin.current(invocation, token.info().label())) {
                 hsm.admin().tokens().delete(token.slot(), officer);
             }
             invocation.output().statement("Deleted the token with " + token.described() + ".", token.fields());

@@ -5,6 +5,7 @@ package org.ferrohsm.cli.token;
 import java.util.Optional;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.PinOption;
 import org.ferrohsm.cli.command.Remnants;
 import org.ferrohsm.cli.command.Safekeeping;
 import org.ferrohsm.cli.command.Verb;
@@ -52,12 +53,8 @@ public final class TokenInit extends Verb {
     @Nullable
     String soPin;
 
-    @Option(
-            names = "--pin",
-            paramLabel = "SOURCE",
-            description = "the user PIN: env:NAME or file:PATH (default: prompt)")
-    @Nullable
-    String pin;
+    @Mixin
+    PinOption userPin = new PinOption();
 
     @Option(
             names = "--profile",
@@ -91,7 +88,7 @@ public final class TokenInit extends Verb {
             boolean anew = old != null && old.info().initialized();
             try (SecretBytes officer =
                             anew ? pins.current(soPin, "SO PIN", "--so-pin") : pins.fresh(soPin, "SO PIN", "--so-pin");
-                    SecretBytes user = pins.fresh(pin, "user PIN", "--pin")) {
+                    SecretBytes user = pins.fresh(userPin.pin, "user PIN", "--pin")) {
 
                 Token made = hsm.createToken(
                         old == null ? hsm.freeSlot() : old.slot(), label, wantedProfile(), officer, user);

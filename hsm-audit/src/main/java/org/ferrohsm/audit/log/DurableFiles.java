@@ -3,13 +3,16 @@
 package org.ferrohsm.audit.log;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 
-/** Explains failed writes of evidence. */
+/** Explains failed writes of evidence, and removes what is left of temporary work. */
 public final class DurableFiles {
     private static final long LITTLE_SPACE = 1 << 16;
 
@@ -34,6 +37,21 @@ public final class DurableFiles {
     /** Removes what a failed write has left, without hiding that failure behind another one. */
     public static void discard(Path file) {
         file.toFile().delete();
+    }
+
+    /** Deletes a folder with all that is in it. It follows no link. */
+    public static void deleteTree(Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                try {
+                    Files.delete(file);
+                } catch (AccessDeniedException e) {
+                    // Windows does not delete read-only files, such as git's objects.
+                    file.toFile().setWritable(true);
+                    Files.delete(file);
+                }
+            }
+        }
     }
 
     private static Path folderOf(Path path) {
