@@ -15,7 +15,7 @@ import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.doctor.Contents;
 import org.ferrohsm.cli.doctor.DropInFindings;
-import org.ferrohsm.cli.doctor.Finding;
+import org.ferrohsm.cli.doctor.Findings;
 import org.ferrohsm.cli.doctor.Installation;
 import org.ferrohsm.cli.doctor.NodeFindings;
 import org.ferrohsm.cli.doctor.ProgramsHome;
@@ -26,6 +26,8 @@ import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.client.remote.NodeCheck;
 import org.ferrohsm.core.access.ServiceAccounts;
+import org.ferrohsm.core.admin.FindingOperations.Finding;
+import org.ferrohsm.core.admin.FindingOperations.Level;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.config.ConfigKey;
@@ -73,14 +75,14 @@ public final class Doctor extends Verb {
             if (remote.isPresent()) {
                 findings.addAll(installation.tls());
                 Duration timeout = Duration.ofSeconds(values.number(ConfigKey.REMOTE_TIMEOUT));
-                findings.addAll(Finding.of(IneffectiveSetting.ofProgram(values)));
+                findings.addAll(Findings.of(IneffectiveSetting.ofProgram(values)));
                 for (Path file : RemoteFile.named(remote.get())) {
                     List<NodeCheck> checks = NodeCheck.of(file, timeout, System::nanoTime);
                     findings.addAll(
                             NodeFindings.of(file, checks, Machine.clock().instant()));
                     if (checks.stream()
                             .anyMatch(check -> check instanceof NodeCheck.Ready ready && !ready.takesSettings())) {
-                        findings.addAll(Finding.of(IneffectiveSetting.onOlderNode(values)));
+                        findings.addAll(Findings.of(IneffectiveSetting.onOlderNode(values)));
                     }
                 }
             } else {
@@ -89,10 +91,7 @@ public final class Doctor extends Verb {
         } catch (HsmException e) {
             findings.add(problem("configuration", e));
         }
-        invocation.output().stream(findings.stream().map(Finding::fields).iterator(), Finding::lines);
-        return findings.stream().anyMatch(finding -> finding.status() == Finding.Status.ERROR)
-                ? ExitCode.PROBLEMS
-                : ExitCode.OK;
+        return Findings.print(invocation.output(), findings);
     }
 
     private void examine(HsmConfig config, List<Finding> findings) {
@@ -100,7 +99,7 @@ public final class Doctor extends Verb {
         Optional<Hsm> daemon = invocation.daemon();
         findings.add(files.configuration());
         findings.addAll(DropInFindings.of(config.values(), invocation.surroundings()));
-        findings.addAll(Finding.of(Invocation.ineffectiveSettings(config.values(), daemon)));
+        findings.addAll(Findings.of(Invocation.ineffectiveSettings(config.values(), daemon)));
         if (daemon.isEmpty()) {
             files.withoutDaemon().ifPresent(findings::add);
             findings.addAll(files.findings());
@@ -116,18 +115,14 @@ public final class Doctor extends Verb {
             findings.addAll(listed);
             // A store that does not open also fails the login.
             ofKeys.stream()
-                    .filter(own ->
-                            listed.stream().noneMatch(each -> each.detail().equals(own.detail())))
+                    .filter(own -> listed.stream().noneMatch(each -> each.text().equals(own.text())))
                     .forEach(findings::add);
-            if (listed.stream()
-                    .noneMatch(each -> each.is(FindingKind.STORE) && each.status() == Finding.Status.ERROR)) {
+            if (listed.stream().noneMatch(each -> is(each, FindingKind.STORE) && each.level() == Level.ERROR)) {
                 examineService(config, hsm, findings);
                 if (!keys && !pin.isGiven() && !hsm.tokens().isEmpty()) {
-                    findings.add(new Finding(
+                    findings.add(Findings.ok(
                             "keys",
-                            Finding.Status.OK,
-                            "not checked: add --keys, which needs a PIN, to find names for `ferrohsm key repair`",
-                            ""));
+                            "not checked: add --keys, which needs a PIN, to find names for `ferrohsm key repair`"));
                 }
             }
         } catch (HsmException e) {
@@ -137,35 +132,27 @@ public final class Doctor extends Verb {
 
     private static List<Finding> listed(Hsm hsm, Optional<Session> user) {
         try {
-            return hsm.admin().findings().examine(user.map(Session::handle)).stream()
-                    .map(Finding::of)
-                    .toList();
+            return hsm.admin().findings().examine(user.map(Session::handle));
         } catch (HsmException e) {
             if (e.fault() != Fault.FUNCTION_NOT_SUPPORTED) {
                 throw e;
             }
-            return List.of(new Finding(
-                    "store",
-                    Finding.Status.WARNING,
-                    "not checked: the daemon is of an earlier release",
-                    "upgrade it, and restart it"));
+            return List.of(Findings.warning(
+                    "store", "not checked: the daemon is of an earlier release", "upgrade it, and restart it"));
         }
     }
 
     /** The daemon cannot read the service's folder. */
     private static void examineService(HsmConfig config, Hsm hsm, List<Finding> findings) {
-        if (findings.stream().noneMatch(each -> each.is(FindingKind.SERVICE_CERTIFICATE))) {
+        if (findings.stream().noneMatch(each -> is(each, FindingKind.SERVICE_CERTIFICATE))) {
             findings.addAll(ServiceFolderFindings.of(
                     Path.of(config.value(ConfigKey.SERVE_FOLDER)),
                     Machine.clock().instant()));
         }
         hsm.tokens()
                 .forEach(token -> ServiceAccount.lostFiles(config, hsm, hsm.session(token))
-                        .ifPresent(problem -> findings.add(new Finding(
-                                "slot:" + token.slot() + " clients",
-                                Finding.Status.WARNING,
-                                problem,
-                                ServiceAccounts.ADVICE))));
+                        .ifPresent(problem -> findings.add(Findings.warning(
+                                "slot:" + token.slot() + " clients", problem, ServiceAccounts.ADVICE))));
     }
 
     /** Returns the session of the login, if that has worked. */
@@ -185,7 +172,11 @@ public final class Doctor extends Verb {
         }
     }
 
+    private static boolean is(Finding finding, FindingKind kind) {
+        return finding.kind().equals(kind.toString());
+    }
+
     private static Finding problem(String check, HsmException e) {
-        return new Finding(check, Finding.Status.ERROR, String.valueOf(e.getMessage()), "");
+        return Findings.error(check, String.valueOf(e.getMessage()), "");
     }
 }

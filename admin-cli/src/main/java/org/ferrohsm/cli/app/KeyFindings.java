@@ -5,10 +5,10 @@ package org.ferrohsm.cli.app;
 import java.util.List;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.StoredKey;
-import org.ferrohsm.cli.doctor.Finding;
-import org.ferrohsm.cli.doctor.Finding.Status;
+import org.ferrohsm.cli.doctor.Findings;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.FindingOperations.Finding;
 import org.ferrohsm.core.admin.KeyOperations;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.service.KeyConcern;
@@ -20,7 +20,7 @@ final class KeyFindings {
     static List<Finding> of(Token token, List<KeyOperations.Concern> concerns) {
         String check = "slot:" + token.slot() + " keys";
         return concerns.isEmpty()
-                ? List.of(new Finding(check, Status.OK, "each can do everything its attributes allow", ""))
+                ? List.of(Findings.ok(check, "each can do everything its attributes allow"))
                 : concerns.stream()
                         .map(concern -> finding(check, token, concern))
                         .toList();
@@ -29,9 +29,8 @@ final class KeyFindings {
     static List<Finding> unfetchable(Hsm hsm, Session session, Token token) {
         try {
             return hsm.admin().clients().unfetchableKeys(session.handle()).stream()
-                    .map(problem -> new Finding(
+                    .map(problem -> Findings.warning(
                             "slot:" + token.slot() + " kmip",
-                            Status.WARNING,
                             problem,
                             "correct the policy or the client before its server next starts, or destroy the keys"))
                     .toList();
@@ -44,9 +43,8 @@ final class KeyFindings {
     private static Finding finding(String check, Token token, KeyOperations.Concern concern) {
         StoredKey key = StoredKey.of(concern.key());
         KeyConcern.Kind kind = KeyConcern.Kind.valueOf(concern.kind());
-        return new Finding(
+        return Findings.warning(
                 check,
-                Status.WARNING,
                 key.described() + " " + kind.detail(),
                 kind.advice(" --token slot:" + token.slot() + " --unique-id " + key.uniqueId()));
     }

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.KeyChanges;
-import org.ferrohsm.cli.doctor.Finding;
-import org.ferrohsm.cli.doctor.Finding.Status;
+import org.ferrohsm.cli.doctor.Findings;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.FindingOperations.Finding;
 import org.ferrohsm.core.admin.NamedKeyOperations.NamedKey;
 import org.ferrohsm.core.admin.NamedKeyOperations.Page;
 
@@ -32,13 +32,10 @@ final class NameFindings {
             Page page = hsm.admin().named().list(session.handle(), from.get());
             for (NamedKey key : page.keys()) {
                 (governed ? KeyChanges.clashes(hsm, session, key) : key.clashes())
-                        .forEach(clash ->
-                                findings.add(new Finding(check, Status.WARNING, clash.replace(REPAIR, repair), "")));
+                        .forEach(clash -> findings.add(Findings.warning(check, clash.replace(REPAIR, repair), "")));
             }
             from = page.next();
         }
-        return findings.isEmpty()
-                ? List.of(new Finding(check, Status.OK, "each name means one key", ""))
-                : List.copyOf(findings);
+        return findings.isEmpty() ? List.of(Findings.ok(check, "each name means one key")) : List.copyOf(findings);
     }
 }

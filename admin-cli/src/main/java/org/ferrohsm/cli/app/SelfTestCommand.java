@@ -6,9 +6,10 @@ import java.util.List;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.Verb;
-import org.ferrohsm.cli.doctor.Finding;
+import org.ferrohsm.cli.doctor.Findings;
 import org.ferrohsm.cli.doctor.SelfTestFindings;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.admin.FindingOperations.Finding;
 import picocli.CommandLine.Command;
 
 /** {@code selftest}. */
@@ -26,9 +27,6 @@ public final class SelfTestCommand extends Verb {
         try (Hsm hsm = invocation.openWithoutPrivateDaemon()) {
             findings = SelfTestFindings.of(hsm.admin().store().selfTest());
         }
-        invocation.output().stream(findings.stream().map(Finding::fields).iterator(), Finding::lines);
-        return findings.stream().anyMatch(finding -> finding.status() == Finding.Status.ERROR)
-                ? ExitCode.PROBLEMS
-                : ExitCode.OK;
+        return Findings.print(invocation.output(), findings);
     }
 }

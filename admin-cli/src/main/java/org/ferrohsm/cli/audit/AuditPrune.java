@@ -104,9 +104,9 @@ public final class AuditPrune extends Verb {
     private Pruning.Archive readBack(Path file) {
         NewFile.sync(file);
         VerifyReport report = AuditService.verifyExport(List.of(file), AuditEvidence.NONE, seq -> {});
-        for (VerifyReport.Finding finding : report.findings()) {
-            String problem = "record " + finding.seq() + " in " + file + " is damaged (" + finding.detail() + ")";
-            if (finding.damage().breaksChain()) {
+        for (VerifyReport.Defect defect : report.findings()) {
+            String problem = "record " + defect.seq() + " in " + file + " is damaged (" + defect.detail() + ")";
+            if (defect.damage().breaksChain()) {
                 throw new CliException(
                         ExitCode.DAMAGED, problem + ", so nothing was deleted: run `ferrohsm audit verify`");
             }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.ferrohsm.audit.verify.VerifyReport;
 import org.ferrohsm.audit.verify.VerifyReport.Comparison;
-import org.ferrohsm.audit.verify.VerifyReport.Finding;
+import org.ferrohsm.audit.verify.VerifyReport.Defect;
 import org.ferrohsm.cli.command.Plural;
 import org.ferrohsm.cli.output.TextOutput;
 import org.ferrohsm.core.anchor.AnchorCopies;
@@ -49,7 +49,7 @@ record VerifyView(
                     + Plural.of(report.checkpoints(), "checkpoint") + ".");
         }
         lost.forEach(sentence -> lines.add(TextOutput.text(sentence)));
-        report.findings().forEach(finding -> lines.add(line(finding)));
+        report.findings().forEach(defect -> lines.add(line(defect)));
         if (report.unlisted() > 0) {
             lines.add("Not listed: " + Plural.of(report.unlisted(), "more finding") + " of the same kinds.");
         }
@@ -93,9 +93,9 @@ record VerifyView(
         return lines;
     }
 
-    private String line(Finding finding) {
-        return "DAMAGED: record " + finding.seq() + " of " + what + ": "
-                + finding.damage().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ": " + finding.detail() + ".";
+    private String line(Defect defect) {
+        return "DAMAGED: record " + defect.seq() + " of " + what + ": "
+                + defect.damage().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ": " + defect.detail() + ".";
     }
 
     private static String line(Comparison anchor) {
@@ -162,7 +162,7 @@ record VerifyView(
         if (report.macsCheckedFrom() != null) {
             fields.put("macsCheckedFrom", report.macsCheckedFrom());
         }
-        Finding gravest = report.finding();
+        Defect gravest = report.finding();
         fields.put(
                 "stateCompared",
                 stateUnknown == null && (gravest == null || !gravest.damage().breaksChain()));
@@ -181,9 +181,8 @@ record VerifyView(
         return fields;
     }
 
-    private static Map<String, Object> fields(Finding finding) {
-        return new TreeMap<>(
-                Map.of("damage", finding.damage().name(), "seq", finding.seq(), "detail", finding.detail()));
+    private static Map<String, Object> fields(Defect defect) {
+        return new TreeMap<>(Map.of("damage", defect.damage().name(), "seq", defect.seq(), "detail", defect.detail()));
     }
 
     private static Map<String, Object> fields(Comparison anchor) {

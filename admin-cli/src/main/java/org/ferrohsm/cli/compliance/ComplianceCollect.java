@@ -181,14 +181,14 @@ public final class ComplianceCollect extends Verb {
         lines.add("Its period is from " + Words.minute(origin.since()) + " to " + Words.minute(end) + ".");
         for (Status status : List.of(Status.NOT_MET, Status.NOT_SEEN)) {
             for (Check check : assessment.with(status)) {
-                List<Assessment.Finding> findings = assessment.findings(check);
+                List<Assessment.Shortfall> findings = assessment.findings(check);
                 long more = findings.size() - 1 + assessment.unlisted(check);
                 lines.add("%-8s  %-20s  %s%s"
                         .formatted(
                                 status,
                                 check,
                                 findings.stream()
-                                        .map(Assessment.Finding::text)
+                                        .map(Assessment.Shortfall::text)
                                         .findFirst()
                                         .orElse(""),
                                 more > 0 ? " (and " + more + " more)" : ""));

@@ -3,6 +3,7 @@
 package org.ferrohsm.cli.doctor;
 
 import java.util.List;
+import org.ferrohsm.core.admin.FindingOperations.Finding;
 import org.ferrohsm.crypto.engine.EngineSource;
 import org.ferrohsm.crypto.engine.EngineStatus;
 import org.ferrohsm.crypto.engine.Engines;
@@ -24,18 +25,18 @@ public final class Contents {
                     ? "libferrohsm-pq.so (" + status.version() + ")"
                     : "Bouncy Castle, which is slower than libferrohsm-pq.so. That did not load: " + status.detail();
             boolean exists = status.usable() || Host.classifier().startsWith("linux");
-            return Finding.ok(check, "ML-KEM, ML-DSA and SLH-DSA by " + (exists ? engine : "Bouncy Castle"));
+            return Findings.ok(check, "ML-KEM, ML-DSA and SLH-DSA by " + (exists ? engine : "Bouncy Castle"));
         }
         if (status.usable()) {
-            return Finding.ok(check, status.source() + " " + status.version());
+            return Findings.ok(check, status.source() + " " + status.version());
         }
         if (status.source() == EngineSource.ACCP && Host.classifier().startsWith("windows")) {
-            return Finding.ok(check, "ACCP does not exist for Windows, so Java's own engines sign");
+            return Findings.ok(check, "ACCP does not exist for Windows, so Java's own engines sign");
         }
         String detail = status.source() + " is not usable: " + status.detail();
         return status.source() == EngineSource.ACCP
-                ? Finding.warning(
+                ? Findings.warning(
                         check, detail, "signing is slower without it. It needs Linux with glibc on x86_64 or aarch64")
-                : Finding.error(check, detail, "use a Java whose java.security lists its own providers");
+                : Findings.error(check, detail, "use a Java whose java.security lists its own providers");
     }
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.ferrohsm.core.admin.FindingOperations.Finding;
 import org.ferrohsm.core.config.ConfigValues;
 import org.ferrohsm.core.config.DropInStore;
 import org.ferrohsm.core.text.ShellCommand;
@@ -27,7 +28,7 @@ public final class DropInFindings {
                 || !environment.getOrDefault("FERROHSM_STORE", "").isEmpty()) {
             return List.of();
         }
-        return List.of(Finding.warning(
+        return List.of(Findings.warning(
                 CHECK,
                 "SOFTHSM2_CONF is set, but only the drop-in reads it: this command and libferrohsm-pkcs11.so use your own store",
                 "for the drop-in's tokens, add --store softhsm2:FOLDER with the directories.tokendir of that file"));
@@ -35,20 +36,20 @@ public final class DropInFindings {
 
     private static List<Finding> of(DropInStore store) {
         List<Finding> findings = new ArrayList<>();
-        findings.add(Finding.warning(
+        findings.add(Findings.warning(
                 CHECK,
                 "this is the drop-in's store: its PINs never lock, and its tokens protect no key from its PIN",
                 "use it only for tests"));
         try (Stream<Path> folders = Files.list(store.tokenFolder())) {
             folders.filter(folder -> !folder.equals(store.folder()) && isToken(folder))
                     .sorted()
-                    .forEach(folder -> findings.add(Finding.warning(
+                    .forEach(folder -> findings.add(Findings.warning(
                             CHECK,
                             folder + " is a token of SoftHSM2, which the drop-in does not show",
                             "to copy it, run ferrohsm import softhsm " + ShellCommand.quote(folder) + " --store "
                                     + ShellCommand.quote(store.url()))));
         } catch (IOException e) {
-            findings.add(Finding.error(CHECK, "cannot read " + store.tokenFolder(), "check its permissions"));
+            findings.add(Findings.error(CHECK, "cannot read " + store.tokenFolder(), "check its permissions"));
         }
         return findings;
     }

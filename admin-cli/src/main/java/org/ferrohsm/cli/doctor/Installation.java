@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import org.ferrohsm.core.admin.FindingOperations.Finding;
 import org.ferrohsm.platform.Access;
 import org.ferrohsm.platform.Host;
 import org.jspecify.annotations.Nullable;
@@ -25,11 +26,11 @@ public final class Installation {
     /** Everything found. */
     public List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
-        findings.add(Finding.ok(
+        findings.add(Findings.ok(
                 "java",
                 Runtime.version() + ", " + System.getProperty("java.vendor") + ", " + System.getProperty("java.home")));
         if (home == null) {
-            findings.add(Finding.warning(
+            findings.add(Findings.warning(
                     "installation", "not started by its launcher", "run bin/ferrohsm from the installation"));
             return findings;
         }
@@ -53,11 +54,11 @@ public final class Installation {
         Properties built = new Properties();
         try (Reader text = Files.newBufferedReader(home.resolve("lib/native/libferrohsm-tls.properties"))) {
             built.load(text);
-            return List.of(Finding.ok(
+            return List.of(Findings.ok(
                     "library TLS",
                     "OpenSSL " + built.getProperty("source", built.getProperty("openssl")) + ", built in"));
         } catch (IOException e) {
-            return List.of(Finding.warning(
+            return List.of(Findings.warning(
                     "library TLS",
                     "not installed, so Java programs can use the nodes but PKCS#11 programs cannot",
                     "install the package libferrohsm-tls"));
@@ -69,23 +70,23 @@ public final class Installation {
         try {
             Access access = Access.of(home);
             return access.isWithin(Access.Limit.NO_WORLD_WRITE)
-                    ? Finding.ok("installation", home.toString())
-                    : Finding.warning(
+                    ? Findings.ok("installation", home.toString())
+                    : Findings.warning(
                             "installation",
                             home + ", " + access.description()
                                     + ": other users can replace its programs, and so learn your PINs",
                             "install FerroHSM again, in a folder that only you or administrators can write to");
         } catch (IOException e) {
-            return Finding.error("installation", "cannot read " + home + ": " + e, "reinstall FerroHSM");
+            return Findings.error("installation", "cannot read " + home + ": " + e, "reinstall FerroHSM");
         }
     }
 
     private static Finding library(Path library) {
         try {
             System.load(library.toString());
-            return Finding.ok("library", library.toString());
+            return Findings.ok("library", library.toString());
         } catch (UnsatisfiedLinkError e) {
-            return Finding.error(
+            return Findings.error(
                     "library",
                     library + " cannot be loaded: " + e.getMessage(),
                     "reinstall FerroHSM for this machine's architecture"
@@ -96,9 +97,9 @@ public final class Installation {
     private static Finding hashing(Path library) {
         try {
             System.load(library.toString());
-            return Finding.ok("PIN hashing", library.toString());
+            return Findings.ok("PIN hashing", library.toString());
         } catch (UnsatisfiedLinkError e) {
-            return Finding.warning(
+            return Findings.warning(
                     "PIN hashing",
                     "done in Java, which adds a second to each program's first login: " + e.getMessage(),
                     "install libargon2 (Debian: libargon2-1)");
@@ -111,7 +112,7 @@ public final class Installation {
         Path archive = folder.resolve(name);
         String advice = "run " + home.resolve("lib/archive.sh") + " as a user who can write to that folder";
         if (!Files.isReadable(archive)) {
-            return Finding.warning(check, archive + " is missing: programs start more slowly", advice);
+            return Findings.warning(check, archive + " is missing: programs start more slowly", advice);
         }
         // The launcher puts the same engines in front of either jar.
         String classPath = System.getProperty("java.class.path", "");
@@ -132,14 +133,14 @@ public final class Installation {
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
             if (java.waitFor() == 0) {
-                return Finding.ok(check, archive.toString());
+                return Findings.ok(check, archive.toString());
             }
         } catch (IOException e) {
-            return Finding.error(check, "cannot start " + command.get(0) + ": " + e.getMessage(), "reinstall Java");
+            return Findings.error(check, "cannot start " + command.get(0) + ": " + e.getMessage(), "reinstall Java");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return Finding.warning(
+        return Findings.warning(
                 check,
                 archive + " was made for another Java or another folder: programs start more slowly",
                 advice + ", after each update of Java and after moving the installation");

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.ferrohsm.client.remote.NodeCheck;
+import org.ferrohsm.core.admin.FindingOperations.Finding;
 
 /** What a network client sees of its nodes. */
 public final class NodeFindings {
@@ -33,7 +34,7 @@ public final class NodeFindings {
     private static Finding node(NodeCheck check, Instant now) {
         String name = "node " + check.address();
         if (!(check instanceof NodeCheck.Ready ready)) {
-            return Finding.error(name, ((NodeCheck.Failed) check).why(), "");
+            return Findings.error(name, ((NodeCheck.Failed) check).why(), "");
         }
         long days = Duration.between(now, ready.certificateEnds()).toDays();
         String detail = String.format(
@@ -43,22 +44,22 @@ public final class NodeFindings {
                 ready.roundTrip().toNanos() / 1e6,
                 days(days));
         return days < CERTIFICATE_WARNING_DAYS
-                ? Finding.warning(
+                ? Findings.warning(
                         name,
                         detail,
                         "unless the node renews it by itself, run `ferrohsm doctor` there: it names the certificate of the chain that ends")
-                : Finding.ok(name, detail);
+                : Findings.ok(name, detail);
     }
 
     private static Finding credential(Path file, NodeCheck.Ready ready, Instant now) {
         long days = Duration.between(now, ready.credentialEnds()).toDays();
         String detail = file + " is of the client " + ready.client() + ", and has " + days(days) + " left";
         return days < CREDENTIAL_WARNING_DAYS
-                ? Finding.warning(
+                ? Findings.warning(
                         "credential",
                         detail,
                         "replace it with a file from `ferrohsm client remote " + ready.client() + "`")
-                : Finding.ok("credential", detail);
+                : Findings.ok("credential", detail);
     }
 
     private static String days(long days) {

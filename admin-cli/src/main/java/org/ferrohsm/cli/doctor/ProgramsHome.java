@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.ferrohsm.core.admin.FindingOperations.Finding;
 import org.ferrohsm.platform.Host;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +43,7 @@ public final class ProgramsHome {
             status.waitFor();
             return lines.stream().map(ProgramsHome::finding).toList();
         } catch (IOException e) {
-            return List.of(Finding.error(
+            return List.of(Findings.error(
                     CHECK, "cannot run " + launcher + ": " + e.getMessage(), "reinstall FerroHSM: make install"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -52,14 +53,14 @@ public final class ProgramsHome {
 
     private static Finding finding(String line) {
         if (!Host.isLinux() && (line.startsWith(FAILED) || line.contains(" nowhere: "))) {
-            return Finding.warning(CHECK, line, "until that is solved, only the command and the Java provider work");
+            return Findings.warning(CHECK, line, "until that is solved, only the command and the Java provider work");
         }
         return line.startsWith(FAILED)
-                ? Finding.warning(
+                ? Findings.warning(
                         CHECK,
                         line,
                         "until that is solved, programs run Java themselves; see docs/operate/daemon.md, \"Where Java"
                                 + " cannot start\"")
-                : Finding.ok(CHECK, line);
+                : Findings.ok(CHECK, line);
     }
 }

@@ -4,6 +4,7 @@ package org.ferrohsm.cli.doctor;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.ferrohsm.core.admin.FindingOperations.Finding;
 import org.ferrohsm.core.admin.ServiceOperations.CheckResult;
 import org.ferrohsm.core.admin.StoreOperations.SelfTestReport;
 
@@ -18,12 +19,12 @@ public final class SelfTestFindings {
         List<Finding> findings = new ArrayList<>();
         for (CheckResult check : report.checks()) {
             findings.add(check.problem()
-                    .map(problem -> Finding.error(check.name(), problem, ""))
-                    .orElseGet(() -> Finding.ok(check.name(), "passed")));
+                    .map(problem -> Findings.error(check.name(), problem, ""))
+                    .orElseGet(() -> Findings.ok(check.name(), "passed")));
         }
         if (report.checks().stream().noneMatch(check -> check.name().equals(JARS))) {
             findings.add(
-                    Finding.warning(JARS, "not checked: there is no SHA256SUMS beside them", "reinstall FerroHSM"));
+                    Findings.warning(JARS, "not checked: there is no SHA256SUMS beside them", "reinstall FerroHSM"));
         }
         findings.add(engine(report));
         return findings;
@@ -31,13 +32,13 @@ public final class SelfTestFindings {
 
     private static Finding engine(SelfTestReport report) {
         if (report.engine().equals("default")) {
-            return Finding.ok("engine", "default, not validated");
+            return Findings.ok("engine", "default, not validated");
         }
         return report.certificate()
-                .map(number -> Finding.ok(
+                .map(number -> Findings.ok(
                         "engine",
                         report.engine() + ", CMVP certificate " + number + " (for that module, not for FerroHSM)"))
-                .orElseGet(() -> Finding.warning(
+                .orElseGet(() -> Findings.warning(
                         "engine",
                         report.engine() + ", not validated, so the service indicator stays 0",
                         "use the jar of bc-fips 2.1.1"));

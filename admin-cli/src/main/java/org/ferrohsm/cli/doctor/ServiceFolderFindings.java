@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.core.admin.FindingOperations;
+import org.ferrohsm.core.admin.FindingOperations.Finding;
 import org.ferrohsm.core.admin.FindingOperations.ServiceDeadline;
 import org.ferrohsm.core.admin.ServiceFiles;
 
@@ -31,8 +32,8 @@ public final class ServiceFolderFindings {
         String detail = "the TLS certificate " + PlainText.quoted(deadline.name()) + " of the chain in " + file
                 + (end.isAfter(now) ? " expires at " : " expired at ") + end;
         return end.isAfter(now.plus(FindingOperations.NOTICE))
-                ? Finding.ok("service", detail)
-                : Finding.warning(
+                ? Findings.ok("service", detail)
+                : Findings.warning(
                         "service", detail, "start the service if it renews it, or replace tls.crt and tls.key");
     }
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.ferrohsm.core.admin.FindingOperations.Finding;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmSeals;
 import org.ferrohsm.core.config.ConfigKey;
@@ -38,7 +39,7 @@ public final class StoreFiles {
 
     /** Which configuration was read. */
     public Finding configuration() {
-        return Finding.ok(
+        return Findings.ok(
                 "configuration", config.file() == null ? "none, all defaults" : String.valueOf(config.file()));
     }
 
@@ -54,7 +55,7 @@ public final class StoreFiles {
                 .filter(socket -> !Files.notExists(socket))
                 .findFirst()
                 .map(
-                        socket -> Finding.warning(
+                        socket -> Findings.warning(
                                 "daemon",
                                 "the daemon at " + socket
                                         + " does not serve this account, so its tokens are not checked, and programs use "
@@ -69,7 +70,7 @@ public final class StoreFiles {
         if (config.isStoreRemote()) {
             findings.addAll(connection());
         } else if (!config.store().startsWith(SQLITE)) {
-            findings.add(Finding.warning(
+            findings.add(Findings.warning(
                     "store",
                     config.store() + " disappears when its process ends",
                     "set store to sqlite:PATH if you want to keep keys"));
@@ -86,7 +87,7 @@ public final class StoreFiles {
         if (Files.exists(seal)) {
             findings.add(permissions("seal key", seal));
         } else if (exist()) {
-            findings.add(Finding.error(
+            findings.add(Findings.error(
                     "seal key",
                     seal + " is missing: the store cannot be opened",
                     "restore this store's seal key, or set seal.key.file to its path"));
@@ -111,13 +112,13 @@ public final class StoreFiles {
     private List<Finding> connection() {
         List<Finding> findings = new ArrayList<>();
         if (config.store().matches(".*[?&]sslmode=(require|disable).*")) {
-            findings.add(Finding.warning(
+            findings.add(Findings.warning(
                     "database",
                     "the server's certificate is not checked, so an impostor could hide that a key was destroyed",
                     "remove sslmode from the store's URL, and set sslrootcert"));
         }
         if (config.store().contains("accept-loss=true")) {
-            findings.add(Finding.warning(
+            findings.add(Findings.warning(
                     "database",
                     "the store is used even if it has lost commits",
                     "remove accept-loss from the store's URL"));
@@ -143,7 +144,7 @@ public final class StoreFiles {
     /** SQLite's write-ahead log needs memory that all its users share, and SQLite does not check that. */
     static Optional<Finding> volume(Path file, String type) {
         return NETWORK.matcher(type).matches()
-                ? Optional.of(Finding.warning(
+                ? Optional.of(Findings.warning(
                         "store volume",
                         file + " is on a network file system (" + type + "): using it from two machines damages it",
                         "move the store to a local disk, and set store to its new path"))
@@ -152,20 +153,20 @@ public final class StoreFiles {
 
     private static Finding permissions(String check, Path file) {
         if (!Files.isReadable(file)) {
-            return Finding.error(check, file + " cannot be read", "run this as the file's owner");
+            return Findings.error(check, file + " cannot be read", "run this as the file's owner");
         }
         try {
             Access access = Access.of(file);
             String mode = file + ", " + access.description();
             if (access.isWithin(Access.Limit.PRIVATE)) {
-                return Finding.ok(check, mode);
+                return Findings.ok(check, mode);
             }
-            return Finding.warning(
+            return Findings.warning(
                     check,
                     mode + ": other users may be able to access it",
                     access.remedy(Access.Limit.PRIVATE, ShellCommand.quote(file)));
         } catch (IOException | UnsupportedOperationException e) {
-            return Finding.error(check, file + ": " + e.getMessage(), "move it to a local file system");
+            return Findings.error(check, file + ": " + e.getMessage(), "move it to a local file system");
         }
     }
 
@@ -175,9 +176,9 @@ public final class StoreFiles {
             folder = folder.getParent();
         }
         if (folder != null && Files.isWritable(folder) && Files.isDirectory(folder)) {
-            return Finding.ok(check, file + " will be created on first use");
+            return Findings.ok(check, file + " will be created on first use");
         }
-        return Finding.error(
+        return Findings.error(
                 check,
                 file + " does not exist and cannot be created in " + folder,
                 "create the folder and make it writable for this user, or configure another path");

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import org.ferrohsm.core.admin.FindingOperations.Level;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,9 +16,9 @@ class InstallationTest {
     @Test
     void an_installation_that_everybody_can_write_to_gets_a_warning(@TempDir Path home) throws IOException {
         Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxrwxr-x"));
-        assertEquals(Finding.Status.OK, Installation.folder(home).status());
+        assertEquals(Level.OK, Installation.folder(home).level());
 
         Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxrwxrwx"));
-        assertEquals(Finding.Status.WARNING, Installation.folder(home).status());
+        assertEquals(Level.WARNING, Installation.folder(home).level());
     }
 }

@@ -23,7 +23,7 @@ import org.ferrohsm.audit.tlog.SignedNote;
 import org.ferrohsm.audit.verify.AnchorComparison.Kept;
 import org.ferrohsm.audit.verify.AnchorComparison.Known;
 import org.ferrohsm.audit.verify.AnchorComparison.Verdict;
-import org.ferrohsm.audit.verify.VerifyReport.Finding;
+import org.ferrohsm.audit.verify.VerifyReport.Defect;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the log with its own newest checkpoint, and with those that anchors have kept. */
@@ -118,12 +118,12 @@ final class CheckpointCheck {
                 .headSet(frontier.size())
                 .forEach(
                         size -> findings.add(
-                                new Finding(
+                                new Defect(
                                         Damage.CHECKPOINT_MISSING,
                                         size,
                                         "an anchor was closed here, and the file that continues it was not read: give that with --anchor too")));
         if (sources.stream().allMatch(Source::isSilent) && !evidence.keys().isEmpty()) {
-            findings.add(new Finding(
+            findings.add(new Defect(
                     Damage.CHECKPOINT_MISSING,
                     first,
                     "the log has no checkpoint, so the keys that you gave vouch for none of its records"));
@@ -141,14 +141,14 @@ final class CheckpointCheck {
                     .allMatch(key -> key.algorithm() == NoteAlgorithm.ED25519
                             ? key.text().equals(named)
                             : CheckpointKeys.hash(key).equals(hash))) {
-                findings.add(new Finding(
+                findings.add(new Defect(
                         Damage.CHECKPOINT_INVALID,
                         record.seq(),
                         "it names other checkpoint keys than the ones you gave"));
             }
         } catch (NoteException e) {
             findings.add(
-                    new Finding(Damage.CHECKPOINT_INVALID, record.seq(), "it names an invalid key: " + e.getMessage()));
+                    new Defect(Damage.CHECKPOINT_INVALID, record.seq(), "it names an invalid key: " + e.getMessage()));
         }
     }
 
@@ -255,7 +255,7 @@ final class CheckpointCheck {
         /** Once for each kind: after one mismatch, every later checkpoint is a mismatch too. */
         private void fail(Damage damage, long seq, String detail) {
             if (found.add(damage)) {
-                findings.add(new Finding(damage, seq, detail));
+                findings.add(new Defect(damage, seq, detail));
             }
         }
     }

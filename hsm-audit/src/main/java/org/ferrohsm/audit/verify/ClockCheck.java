@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.ferrohsm.audit.record.AuditRecord;
-import org.ferrohsm.audit.verify.VerifyReport.Finding;
+import org.ferrohsm.audit.verify.VerifyReport.Defect;
 import org.jspecify.annotations.Nullable;
 
 /** Monotonic time never runs backwards within a run. A node's clock can be set back, which is listed but is not damage. */
@@ -28,7 +28,7 @@ final class ClockCheck implements MeaningCheck {
     }
 
     @Override
-    public @Nullable Finding check(AuditRecord record) {
+    public @Nullable Defect check(AuditRecord record) {
         long setBack = wall.merge(record.node(), record.wallMillis(), Math::max) - record.wallMillis();
         if (setBack > toleranceMillis) {
             wall.put(record.node(), record.wallMillis());
@@ -39,7 +39,7 @@ final class ClockCheck implements MeaningCheck {
         }
         Long before = monotonic.put(record.boot(), record.monotonicNanos());
         return before != null && record.monotonicNanos() < before
-                ? new Finding(
+                ? new Defect(
                         Damage.CLOCK_REWOUND,
                         record.seq(),
                         "its monotonic time is earlier than in the same program's previous record")

@@ -7,30 +7,30 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import org.ferrohsm.audit.verify.VerifyReport.Finding;
+import org.ferrohsm.audit.verify.VerifyReport.Defect;
 import org.jspecify.annotations.Nullable;
 
 /** Collects findings in bounded memory, so that many of one kind never hide one of another. */
 final class Findings {
-    private final Map<Damage, List<Finding>> byKind = new EnumMap<>(Damage.class);
+    private final Map<Damage, List<Defect>> byKind = new EnumMap<>(Damage.class);
     private long unlisted;
 
-    void add(@Nullable Finding finding) {
-        if (finding == null) {
+    void add(@Nullable Defect defect) {
+        if (defect == null) {
             return;
         }
-        List<Finding> alike = byKind.computeIfAbsent(finding.damage(), kind -> new ArrayList<>());
+        List<Defect> alike = byKind.computeIfAbsent(defect.damage(), kind -> new ArrayList<>());
         if (alike.size() < VerifyReport.MAX_LISTED) {
-            alike.add(finding);
+            alike.add(defect);
         } else {
             unlisted++;
         }
     }
 
-    List<Finding> gravestFirst() {
+    List<Defect> gravestFirst() {
         return byKind.values().stream()
                 .flatMap(List::stream)
-                .sorted(Comparator.comparingInt(finding -> finding.damage().rank()))
+                .sorted(Comparator.comparingInt(defect -> defect.damage().rank()))
                 .toList();
     }
 

@@ -12,7 +12,7 @@ import org.ferrohsm.audit.log.TokenSummary;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.AuditRecord;
-import org.ferrohsm.audit.verify.VerifyReport.Finding;
+import org.ferrohsm.audit.verify.VerifyReport.Defect;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,12 +43,12 @@ final class GovernanceCheck implements MeaningCheck {
     }
 
     @Override
-    public @Nullable Finding check(AuditRecord record) {
+    public @Nullable Defect check(AuditRecord record) {
         String why = numbering(record.event());
         if (why == null && record.event().result().equals(AuditEvent.OK)) {
             why = objection(record.event());
         }
-        return why == null ? null : new Finding(Damage.GOVERNANCE_INCONSISTENT, record.seq(), why);
+        return why == null ? null : new Defect(Damage.GOVERNANCE_INCONSISTENT, record.seq(), why);
     }
 
     private @Nullable String numbering(AuditEvent event) {

@@ -7,7 +7,7 @@ import java.util.Objects;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.AuditRecord;
-import org.ferrohsm.audit.verify.VerifyReport.Finding;
+import org.ferrohsm.audit.verify.VerifyReport.Defect;
 import org.jspecify.annotations.Nullable;
 
 /** A lease's end tells of the same key as its beginning, once, and of no more uses than that allowed. */
@@ -19,7 +19,7 @@ final class LeaseCheck implements MeaningCheck {
     private long forgotten;
 
     @Override
-    public @Nullable Finding check(AuditRecord record) {
+    public @Nullable Defect check(AuditRecord record) {
         AuditEvent event = record.event();
         if (event.is(AuditAction.KEY_USE_OPEN)) {
             open.put(record.seq(), record);
@@ -76,7 +76,7 @@ final class LeaseCheck implements MeaningCheck {
                 && a.text("operation").equals(b.text("operation"));
     }
 
-    private static Finding inconsistent(AuditRecord record, String detail) {
-        return new Finding(Damage.LEASE_INCONSISTENT, record.seq(), detail);
+    private static Defect inconsistent(AuditRecord record, String detail) {
+        return new Defect(Damage.LEASE_INCONSISTENT, record.seq(), detail);
     }
 }

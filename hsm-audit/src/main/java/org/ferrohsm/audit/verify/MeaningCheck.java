@@ -3,14 +3,14 @@
 package org.ferrohsm.audit.verify;
 
 import org.ferrohsm.audit.record.AuditRecord;
-import org.ferrohsm.audit.verify.VerifyReport.Finding;
+import org.ferrohsm.audit.verify.VerifyReport.Defect;
 import org.jspecify.annotations.Nullable;
 
 /** Looks at what genuine records say: something may be wrong with it although the chain is whole. */
 interface MeaningCheck {
     /** What is wrong with this record after those before it, null if nothing is. */
     @Nullable
-    Finding check(AuditRecord record);
+    Defect check(AuditRecord record);
 
     /** Says that the records before {@code first} will not be shown, although later ones may refer to them. */
     default void startAt(long first) {}

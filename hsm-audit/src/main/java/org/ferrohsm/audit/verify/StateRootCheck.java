@@ -10,7 +10,7 @@ import java.util.UUID;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.AuditRecord;
-import org.ferrohsm.audit.verify.VerifyReport.Finding;
+import org.ferrohsm.audit.verify.VerifyReport.Defect;
 
 /** Each token is in the state that the last record about it tells of. */
 final class StateRootCheck {
@@ -34,7 +34,7 @@ final class StateRootCheck {
         } else if (root != null) {
             Logged before = last.put(token, new Logged(record.seq(), root));
             if (event.is(AuditAction.TOKEN_STATE) && before != null && !Arrays.equals(before.root, root)) {
-                findings.add(new Finding(
+                findings.add(new Defect(
                         Damage.STATE_ROOT_MISMATCH,
                         record.seq(),
                         "it does not repeat the state in record " + before.seq));
@@ -50,12 +50,12 @@ final class StateRootCheck {
             byte[] root = stored.get(entry.getKey());
             Long seq = root == null ? null : earlier.get(ByteBuffer.wrap(root));
             if (seq != null && seq < logged.seq) {
-                findings.add(new Finding(
+                findings.add(new Defect(
                         Damage.STORE_ROLLED_BACK,
                         logged.seq,
                         "token " + entry.getKey() + " is back in the state of record " + seq));
             } else if (!Arrays.equals(logged.root, root)) {
-                findings.add(new Finding(
+                findings.add(new Defect(
                         Damage.STATE_ROOT_MISMATCH,
                         logged.seq,
                         "token " + entry.getKey() + " is not in the state that this record describes"));
@@ -64,7 +64,7 @@ final class StateRootCheck {
         for (UUID token : stored.keySet()) {
             if (!last.containsKey(token)) {
                 findings.add(
-                        new Finding(Damage.STATE_ROOT_MISMATCH, nextSeq, "the log has no state for token " + token));
+                        new Defect(Damage.STATE_ROOT_MISMATCH, nextSeq, "the log has no state for token " + token));
             }
         }
     }

@@ -8,7 +8,7 @@ import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.audit.tally.Tallier;
 import org.ferrohsm.audit.tally.Tally;
-import org.ferrohsm.audit.verify.VerifyReport.Finding;
+import org.ferrohsm.audit.verify.VerifyReport.Defect;
 import org.jspecify.annotations.Nullable;
 
 /** Computes every tally again. */
@@ -20,7 +20,7 @@ final class TallyCheck {
     private @Nullable Tallier tallier;
 
     @Nullable
-    Finding check(AuditRecord record, byte[] leaf, byte[] mac) {
+    Defect check(AuditRecord record, byte[] leaf, byte[] mac) {
         if (tallier == null) {
             tallier = Tallier.Start.of(record)
                     .map(start -> new Tallier(record.log(), start))
@@ -51,9 +51,9 @@ final class TallyCheck {
         return tallier.endHere(written.until());
     }
 
-    private static @Nullable Finding compare(AuditRecord record, @Nullable Tally written, @Nullable Tally expected) {
+    private static @Nullable Defect compare(AuditRecord record, @Nullable Tally written, @Nullable Tally expected) {
         return written != null && written.equals(expected)
                 ? null
-                : new Finding(Damage.TALLY_MISMATCH, record.seq(), "it is not the tally of the records before it");
+                : new Defect(Damage.TALLY_MISMATCH, record.seq(), "it is not the tally of the records before it");
     }
 }

@@ -15,7 +15,7 @@ import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.audit.tlog.TreeHash;
-import org.ferrohsm.audit.verify.VerifyReport.Finding;
+import org.ferrohsm.audit.verify.VerifyReport.Defect;
 import org.ferrohsm.store.api.AuditRow;
 import org.jspecify.annotations.Nullable;
 
@@ -73,21 +73,21 @@ final class Verification {
     }
 
     VerifyReport run() {
-        Finding finding = null;
+        Defect defect = null;
         AuditRow row = source.next();
         if (row != null && next == 0) {
             AuditRecord.of(row).ifPresent(this::startAt);
         }
-        while (row != null && finding == null) {
-            finding = check(row);
-            if (finding == null) {
+        while (row != null && defect == null) {
+            defect = check(row);
+            if (defect == null) {
                 row = source.next();
             }
         }
-        if (finding == null) {
+        if (defect == null) {
             compareEnd(source.end());
         }
-        findings.add(finding);
+        findings.add(defect);
         Long from = macs.coversFrom();
         return new VerifyReport(
                 log,
@@ -118,7 +118,7 @@ final class Verification {
 
     /** The chain is unbroken: does its end agree with everything else? */
     private void compareEnd(AuditSource.End end) {
-        Finding head = checkHead(end);
+        Defect head = checkHead(end);
         findings.add(head);
         if (pruned < first) {
             findings.add(finding(
@@ -132,7 +132,7 @@ final class Verification {
         }
     }
 
-    private @Nullable Finding check(AuditRow row) {
+    private @Nullable Defect check(AuditRow row) {
         AuditRecord record;
         try {
             record = AuditRecord.parse(row.record());
@@ -192,7 +192,7 @@ final class Verification {
     }
 
     /** The record's number or its row's is not the next one. */
-    private Finding misplaced(AuditRow row, AuditRecord record, byte[] leaf, boolean linked) {
+    private Defect misplaced(AuditRow row, AuditRecord record, byte[] leaf, boolean linked) {
         if (record.seq() == next) {
             return finding(Damage.REORDERED, next, "its row is numbered " + row.seq());
         }
@@ -217,7 +217,7 @@ final class Verification {
     }
 
     /** The record does not name the one before it: one of the two is not what was written. */
-    private Finding unlinked(AuditRow row, byte[] leaf) {
+    private Defect unlinked(AuditRow row, byte[] leaf) {
         boolean beforeIsSure = next == 0 || macs.covers(next - 1);
         if (macs.covers(next)) {
             if (!macs.isRight(row, next, leaf)) {
@@ -233,7 +233,7 @@ final class Verification {
     }
 
     /** The record stands rightly in the chain as far as that goes, but its MAC is wrong. */
-    private Finding wrongMac(AuditRow row, byte[] leaf) {
+    private Defect wrongMac(AuditRow row, byte[] leaf) {
         AuditRow following = source.next();
         AuditRecord followingRecord = following == null ? null : parse(following);
         if (followingRecord != null && followingRecord.seq() == next) {
@@ -263,7 +263,7 @@ final class Verification {
                 && !macs.isRight(row, 1, TreeHash.leaf(row.record()));
     }
 
-    private @Nullable Finding checkHead(AuditSource.End end) {
+    private @Nullable Defect checkHead(AuditSource.End end) {
         AuditHead head = head(end);
         if (end.head() == null) {
             if (next == 0) {
@@ -345,7 +345,7 @@ final class Verification {
         return AuditRecord.of(row).orElse(null);
     }
 
-    private static Finding finding(Damage damage, long seq, String detail) {
-        return new Finding(damage, seq, detail);
+    private static Defect finding(Damage damage, long seq, String detail) {
+        return new Defect(damage, seq, detail);
     }
 }

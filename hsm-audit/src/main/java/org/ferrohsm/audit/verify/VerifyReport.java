@@ -35,7 +35,7 @@ public record VerifyReport(
         Comparison own,
         List<Comparison> anchors,
         List<ClockStep> clockSteps,
-        List<Finding> findings,
+        List<Defect> findings,
         long unlisted,
         @Nullable Instant began,
         List<Coverage.Gap> gaps) {
@@ -48,7 +48,7 @@ public record VerifyReport(
      * @param seq the number of the first bad record; for a head, that of the record that would come next
      * @param detail a sentence for people
      */
-    public record Finding(Damage damage, long seq, String detail) {}
+    public record Defect(Damage damage, long seq, String detail) {}
 
     /**
      * How the log compares with the checkpoints from one place.
@@ -65,7 +65,7 @@ public record VerifyReport(
     public record ClockStep(long seq, String node, long millis) {}
 
     /** The gravest finding, null if nothing is wrong. */
-    public @Nullable Finding finding() {
+    public @Nullable Defect finding() {
         return isOk() ? null : findings.get(0);
     }
 

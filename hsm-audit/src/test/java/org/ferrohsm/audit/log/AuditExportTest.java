@@ -16,7 +16,7 @@ import java.util.List;
 import org.ferrohsm.audit.verify.AuditVerifier;
 import org.ferrohsm.audit.verify.Damage;
 import org.ferrohsm.audit.verify.VerifyReport;
-import org.ferrohsm.audit.verify.VerifyReport.Finding;
+import org.ferrohsm.audit.verify.VerifyReport.Defect;
 import org.ferrohsm.store.Stores;
 import org.ferrohsm.store.api.TokenStore;
 import org.junit.jupiter.api.BeforeEach;
@@ -58,7 +58,7 @@ class AuditExportTest {
     }
 
     private void assertFound(Damage damage, long seq, List<String> changed) throws IOException {
-        Finding finding = verify(changed).finding();
+        Defect finding = verify(changed).finding();
         assertNotNull(finding);
         assertEquals(damage + " " + seq, finding.damage() + " " + finding.seq(), finding.detail());
     }

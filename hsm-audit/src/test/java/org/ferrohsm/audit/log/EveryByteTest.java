@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import org.ferrohsm.audit.tlog.TreeHash;
 import org.ferrohsm.audit.verify.AuditVerifier;
 import org.ferrohsm.audit.verify.Damage;
-import org.ferrohsm.audit.verify.VerifyReport.Finding;
+import org.ferrohsm.audit.verify.VerifyReport.Defect;
 import org.ferrohsm.store.Stores;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.TokenStore;
@@ -81,7 +81,7 @@ class EveryByteTest {
         }
 
         @Nullable
-        Finding verify(AuditRow changed) {
+        Defect verify(AuditRow changed) {
             List<AuditRow> rows = new ArrayList<>(tape.rows().subList(place, Math.min(COUNT, place + READ_ON)));
             rows.set(0, changed);
             byte[] last = place == 0
@@ -96,7 +96,7 @@ class EveryByteTest {
         }
 
         void assertFound(AuditRow changed, String what) {
-            Finding finding = verify(changed);
+            Defect finding = verify(changed);
             assertNotNull(finding, () -> what + " of record " + place);
             assertEquals(place, finding.seq(), () -> what + " of record " + place + ": " + finding);
         }
@@ -110,7 +110,7 @@ class EveryByteTest {
         for (int i = 0; i < row.mac().length; i++) {
             place.assertFound(new AuditRow(row.seq(), row.record(), flip(row.mac(), i)), "MAC byte " + i);
         }
-        Finding untouched = place.verify(row);
+        Defect untouched = place.verify(row);
         boolean isEnd = place.place() + Place.READ_ON >= COUNT;
         assertEquals(isEnd ? null : Damage.TRUNCATED, untouched == null ? null : untouched.damage());
         return (long) row.record().length + row.mac().length;
@@ -145,8 +145,7 @@ class EveryByteTest {
                 update(file, place, changed);
                 try (TokenStore store = Stores.open("sqlite:" + file);
                         VerificationKey key = tape.key()) {
-                    Finding finding =
-                            AuditFixture.verify(store, Tape.EPOCH, key).finding();
+                    Defect finding = AuditFixture.verify(store, Tape.EPOCH, key).finding();
                     assertNotNull(finding);
                     assertEquals(place, finding.seq(), finding.toString());
                 }

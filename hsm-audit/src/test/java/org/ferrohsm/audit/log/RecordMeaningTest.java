@@ -22,7 +22,7 @@ import org.ferrohsm.audit.record.KeyDetails;
 import org.ferrohsm.audit.verify.AuditVerifier;
 import org.ferrohsm.audit.verify.Damage;
 import org.ferrohsm.audit.verify.VerifyReport;
-import org.ferrohsm.audit.verify.VerifyReport.Finding;
+import org.ferrohsm.audit.verify.VerifyReport.Defect;
 import org.ferrohsm.store.Stores;
 import org.ferrohsm.store.api.TokenStore;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +54,7 @@ class RecordMeaningTest {
     }
 
     private void assertFound(Damage damage, long seq, VerifyReport report) {
-        Finding finding = report.finding();
+        Defect finding = report.finding();
         assertNotNull(finding, "nothing was found");
         assertEquals(damage + " " + seq, finding.damage() + " " + finding.seq(), finding.detail());
         assertEquals(AuditFixture.records(store).size(), report.count());
@@ -124,7 +124,7 @@ class RecordMeaningTest {
         VerifyReport report = verify(Map.of(AuditFixture.TOKEN, new byte[32]));
         assertEquals(
                 List.of(Damage.STATE_ROOT_MISMATCH, Damage.GOVERNANCE_INCONSISTENT, Damage.LEASE_INCONSISTENT),
-                report.findings().stream().map(Finding::damage).distinct().toList());
+                report.findings().stream().map(Defect::damage).distinct().toList());
         assertEquals(102, report.findings().size());
         assertEquals(50, report.unlisted());
     }
@@ -161,7 +161,7 @@ class RecordMeaningTest {
             for (AuditEvent event : events) {
                 log.append(event);
             }
-            Finding finding = AuditFixture.verify(fresh, Tape.EPOCH, null).finding();
+            Defect finding = AuditFixture.verify(fresh, Tape.EPOCH, null).finding();
             assertNotNull(finding);
             assertEquals(Damage.LEASE_INCONSISTENT, finding.damage());
             assertEquals(seq, finding.seq());

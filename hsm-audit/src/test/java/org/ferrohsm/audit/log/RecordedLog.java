@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.UUID;
 import org.ferrohsm.audit.verify.Damage;
 import org.ferrohsm.audit.verify.VerifyReport;
-import org.ferrohsm.audit.verify.VerifyReport.Finding;
+import org.ferrohsm.audit.verify.VerifyReport.Defect;
 import org.ferrohsm.store.Stores;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.TokenStore;
@@ -49,7 +49,7 @@ abstract class RecordedLog {
     }
 
     static void assertFound(Damage damage, long seq, VerifyReport report) {
-        Finding finding = report.finding();
+        Defect finding = report.finding();
         assertNotNull(finding, "nothing was found");
         assertEquals(damage + " " + seq, finding.damage() + " " + finding.seq(), finding.detail());
         assertEquals(damage.exitCode(), report.exitCode());

@@ -63,7 +63,7 @@ class PrunedTokenTest {
                 .use(List.of(archives), inputs -> log.verifyStore(inputs, seq -> {}))
                 .findings()
                 .stream()
-                .map(VerifyReport.Finding::damage)
+                .map(VerifyReport.Defect::damage)
                 .toList();
     }
 

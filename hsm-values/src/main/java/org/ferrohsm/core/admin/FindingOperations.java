@@ -31,6 +31,7 @@ public interface FindingOperations {
     /**
      * What was looked at, and how it is. Its kind, slot and subject stay the same for as long as its cause does.
      *
+     * @param kind one of docs/reference/findings.md; empty, like the command, for what {@code doctor} finds without the daemon
      * @param slot that of its token; empty for the store, and for a token that the reader may not know
      * @param subject which one of its kind it is about, such as a client's name; empty if there is only one, or the reader may not know
      * @param check what {@code doctor} calls it

@@ -20,14 +20,14 @@ public final class Health {
 
     private static final String SEALED = "sealed";
 
-    private record Finding(long at, Optional<Problem> problem) {}
+    private record CheckResult(long at, Optional<Problem> problem) {}
 
     private final ServiceOperations service;
     private final SealOperations seals;
     private final Runnable report;
     private final Log log;
     private final LongSupplier nanos;
-    private volatile Finding last;
+    private volatile CheckResult last;
 
     /** {@code report} tells the daemon of the service's deadlines, which fails with a daemon of an earlier release. */
     public Health(ServiceOperations service, SealOperations seals, Runnable report, Log log, LongSupplier nanos) {
@@ -36,7 +36,7 @@ public final class Health {
         this.report = report;
         this.log = log;
         this.nanos = nanos;
-        last = new Finding(nanos.getAsLong() - VALID_NANOS, Optional.empty());
+        last = new CheckResult(nanos.getAsLong() - VALID_NANOS, Optional.empty());
     }
 
     public void addTo(Router router) {
@@ -54,10 +54,10 @@ public final class Health {
             if (last.problem.isPresent()) {
                 log.say("ready again");
             }
-            last = new Finding(nanos.getAsLong(), Optional.empty());
+            last = new CheckResult(nanos.getAsLong(), Optional.empty());
         } catch (HsmException e) {
             log.say("not ready: " + e.getMessage());
-            last = new Finding(
+            last = new CheckResult(
                     nanos.getAsLong(),
                     Optional.of(
                             isBecauseOfSeal(e)
@@ -91,9 +91,9 @@ public final class Health {
     }
 
     Optional<Problem> problem() {
-        Finding finding = last;
-        return nanos.getAsLong() - finding.at < VALID_NANOS
-                ? finding.problem
+        CheckResult result = last;
+        return nanos.getAsLong() - result.at < VALID_NANOS
+                ? result.problem
                 : Optional.of(new Problem(503, "daemon-unavailable", "the daemon has not answered for 30 seconds"));
     }
 }

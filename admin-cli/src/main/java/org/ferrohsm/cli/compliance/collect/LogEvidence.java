@@ -55,8 +55,8 @@ final class LogEvidence {
         fact("records compared with an anchor's copy", report.anchored());
         fact("leases without an end", report.openLeases());
         Row result = fact("result", report.isOk() ? "intact" : "damaged");
-        for (VerifyReport.Finding finding : report.findings()) {
-            String text = "Record " + finding.seq() + ": " + finding.damage() + ", " + finding.detail() + ".";
+        for (VerifyReport.Defect defect : report.findings()) {
+            String text = "Record " + defect.seq() + ": " + defect.damage() + ", " + defect.detail() + ".";
             assessment.fail(Check.INTACT_LOG, fact("finding", text), text);
         }
 

@@ -23,10 +23,10 @@ public final class Assessment {
     private static final int MAX_MISSING = 50;
 
     /** Why a check is not met, or was not seen. */
-    public record Finding(Status status, String text, Row row) {}
+    public record Shortfall(Status status, String text, Row row) {}
 
     private static final class Result {
-        final List<Finding> kept = new ArrayList<>();
+        final List<Shortfall> kept = new ArrayList<>();
         long failed;
         long unseen;
         String conclusion = "";
@@ -41,13 +41,13 @@ public final class Assessment {
     }
 
     public void fail(Check check, Row row, String text) {
-        add(check, new Finding(Status.NOT_MET, UrlPasswords.hostsOnly(text), row), ++result(check).failed);
+        add(check, new Shortfall(Status.NOT_MET, UrlPasswords.hostsOnly(text), row), ++result(check).failed);
     }
 
     /** Something that the checks depend on could not be seen. */
     public void unseen(Row row, String text, Check... checks) {
         for (Check check : checks) {
-            add(check, new Finding(Status.NOT_SEEN, UrlPasswords.hostsOnly(text), row), ++result(check).unseen);
+            add(check, new Shortfall(Status.NOT_SEEN, UrlPasswords.hostsOnly(text), row), ++result(check).unseen);
         }
     }
 
@@ -78,16 +78,16 @@ public final class Assessment {
         return List.copyOf(missing);
     }
 
-    private void add(Check check, Finding finding, long count) {
+    private void add(Check check, Shortfall shortfall, long count) {
         draft.add(
                 Sheet.FINDINGS,
                 check,
-                finding.status(),
-                finding.text(),
-                finding.row().sheet().file(),
-                finding.row().number());
+                shortfall.status(),
+                shortfall.text(),
+                shortfall.row().sheet().file(),
+                shortfall.row().number());
         if (count <= KEPT) {
-            result(check).kept.add(finding);
+            result(check).kept.add(shortfall);
         }
     }
 
@@ -108,9 +108,9 @@ public final class Assessment {
                 .toList();
     }
 
-    public List<Finding> findings(Check check) {
+    public List<Shortfall> findings(Check check) {
         return result(check).kept.stream()
-                .sorted(Comparator.comparing(Finding::status))
+                .sorted(Comparator.comparing(Shortfall::status))
                 .toList();
     }
 

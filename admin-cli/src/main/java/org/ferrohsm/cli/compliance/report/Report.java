@@ -150,11 +150,12 @@ public final class Report {
                 + "</h3>");
         if (!assessment.findings(check).isEmpty()) {
             add("<ul>");
-            for (Assessment.Finding finding : assessment.findings(check)) {
-                add("<li>" + (finding.status() == status ? "" : Html.badge(finding.status()) + ": ")
-                        + Html.sentence(finding.text()) + " "
+            for (Assessment.Shortfall shortfall : assessment.findings(check)) {
+                add("<li>" + (shortfall.status() == status ? "" : Html.badge(shortfall.status()) + ": ")
+                        + Html.sentence(shortfall.text()) + " "
                         + Html.link(
-                                "#" + Html.anchor(finding.row()), finding.row().toString()) + "</li>");
+                                "#" + Html.anchor(shortfall.row()),
+                                shortfall.row().toString()) + "</li>");
             }
             if (assessment.unlisted(check) > 0) {
                 add("<li>" + Html.link(Sheet.FINDINGS.file(), Sheet.FINDINGS.file()) + " has "
@@ -220,7 +221,7 @@ public final class Report {
                         + " Rows are numbered as in a spreadsheet, and those that a finding cites are marked. The files have all rows, and whole identifiers.</p>");
         List<Row> cited = Arrays.stream(Check.values())
                 .flatMap(check -> assessment.findings(check).stream())
-                .map(Assessment.Finding::row)
+                .map(Assessment.Shortfall::row)
                 .toList();
         for (Sheet sheet : Sheet.values()) {
             if (sheet != Sheet.CONTROLS && sheet != Sheet.FINDINGS) {

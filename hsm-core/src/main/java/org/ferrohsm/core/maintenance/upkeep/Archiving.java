@@ -208,9 +208,9 @@ final class Archiving {
     /** Records that contradict each other are still evidence, but a broken chain cannot be archived. */
     private static List<String> damage(VerifyReport report) {
         List<String> warnings = new ArrayList<>();
-        for (VerifyReport.Finding finding : report.findings()) {
-            String problem = "record " + finding.seq() + " is damaged (" + finding.detail() + ")";
-            if (finding.damage().breaksChain()) {
+        for (VerifyReport.Defect defect : report.findings()) {
+            String problem = "record " + defect.seq() + " is damaged (" + defect.detail() + ")";
+            if (defect.damage().breaksChain()) {
                 throw Fault.DEVICE_ERROR.because(problem + ", so nothing was deleted: run `ferrohsm audit verify`");
             }
             warnings.add(problem);

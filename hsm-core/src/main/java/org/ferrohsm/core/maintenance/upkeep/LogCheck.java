@@ -42,10 +42,10 @@ final class LogCheck {
         AnchorCopies copies = parts.anchors().get();
         VerifyReport report =
                 copies.use(AuditEvidence.NONE, List.of(), inputs -> parts.log().verifyStore(inputs, seq -> {}));
-        VerifyReport.Finding finding = report.finding();
-        if (finding != null) {
+        VerifyReport.Defect defect = report.finding();
+        if (defect != null) {
             return new Result(
-                    failed("The audit log is damaged at record " + finding.seq() + ": " + finding.detail() + "."
+                    failed("The audit log is damaged at record " + defect.seq() + ": " + defect.detail() + "."
                             + SEE_VERIFY),
                     report.exitCode(),
                     true);
