@@ -7,12 +7,21 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.ferrohsm.cli.Operator.Outcome;
+import org.ferrohsm.cli.input.AskingTerminal;
 import org.ferrohsm.cli.input.CommandWords;
+import org.ferrohsm.cli.input.PinSource;
+import org.ferrohsm.cli.input.RememberingTerminal;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.secret.SecretBytes;
 import org.junit.jupiter.api.Test;
 
 class ShellTest extends CliTest {
@@ -36,6 +45,25 @@ class ShellTest extends CliTest {
         Outcome outcome = operator.types("key list", "00000000", "key list", Operator.PIN, "quit")
                 .succeeds("shell");
         assertTrue(outcome.err().contains("PIN"), outcome.err());
+    }
+
+    @Test
+    void new_pins_and_shares_are_asked_for_each_time() {
+        operator.types("first-1234", "first-1234", "second-1234", "second-1234", "one share", "another");
+        try (RememberingTerminal terminal = new RememberingTerminal(operator)) {
+            PinSource pins = new PinSource(
+                    Map.of(), new AskingTerminal(terminal, new PrintWriter(new StringWriter())), remark -> {});
+            assertEquals("first-1234", text(pins.fresh(null, "user PIN", "--pin")));
+            assertEquals("second-1234", text(pins.fresh(null, "user PIN", "--pin")));
+            assertEquals("one share", text(pins.sealSecret(null, "--secret", all -> Optional.empty())));
+            assertEquals("another", text(pins.sealSecret(null, "--secret", all -> Optional.empty())));
+        }
+    }
+
+    private static String text(SecretBytes secret) {
+        try (secret) {
+            return secret.use(bytes -> new String(bytes, StandardCharsets.UTF_8));
+        }
     }
 
     @Test

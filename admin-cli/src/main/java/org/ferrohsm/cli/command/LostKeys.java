@@ -21,16 +21,17 @@ import org.ferrohsm.core.boot.RecoveryUpload;
  * What a backup, a place or an old store has, and a token lacks.
  *
  * @param notes sentences on what is not among the keys
+ * @param warnings those of the notes that say why a key may be missing from the list
  */
-public record LostKeys(List<MissingKey> keys, List<String> notes) {
+public record LostKeys(List<MissingKey> keys, List<String> notes, List<String> warnings) {
     /** What the help says of a source. */
     public static final String SOURCE = "a backup, a place of continuous backups, or an old store's file or URL";
 
     /** Hands the source to the token, which keeps it for the session's application. */
     public static LostKeys read(Invocation invocation, Hsm hsm, Session session, String source, boolean asImport) {
         RecoveryOperations recovery = hsm.admin().recovery();
-        List<String> notes = new ArrayList<>(
-                new RecoveryUpload(invocation.config(), recovery, session.handle(), invocation.secrets()).send(source));
+        List<String> leftOut =
+                new RecoveryUpload(invocation.config(), recovery, session.handle(), invocation.secrets()).send(source);
         List<Missing> pages = new ArrayList<>();
         for (Optional<Long> from = Optional.of(0L);
                 from.isPresent();
@@ -43,12 +44,12 @@ public record LostKeys(List<MissingKey> keys, List<String> notes) {
                         .thenComparingLong(MissingKey::number)
                         .thenComparing(MissingKey::id))
                 .toList();
-        notes.addAll(notes(hsm, pages));
-        return new LostKeys(keys, notes);
+        return withNotes(hsm, keys, pages, leftOut);
     }
 
-    private static List<String> notes(Hsm hsm, List<Missing> pages) {
-        List<String> notes = new ArrayList<>();
+    private static LostKeys withNotes(Hsm hsm, List<MissingKey> keys, List<Missing> pages, List<String> leftOut) {
+        List<String> notes = new ArrayList<>(leftOut);
+        List<String> warnings = new ArrayList<>(leftOut);
         long others = pages.stream().mapToLong(Missing::others).sum();
         if (others > 0) {
             notes.add("Other objects that the token lacks: " + others
@@ -56,8 +57,10 @@ public record LostKeys(List<MissingKey> keys, List<String> notes) {
         }
         long unreadable = pages.stream().mapToLong(Missing::unreadable).sum();
         if (unreadable > 0) {
-            notes.add("Warning: objects that do not open: " + unreadable
-                    + ". They are damaged, or the token has been initialised since. Try another source.");
+            String warning = "Warning: objects that do not open: " + unreadable
+                    + ". They are damaged, or the token has been initialised since. Try another source.";
+            notes.add(warning);
+            warnings.add(warning);
         }
         Map<UUID, String> labels = new HashMap<>();
         hsm.tokens().forEach(token -> labels.put(hsm.id(token), token.info().label()));
@@ -69,7 +72,7 @@ public record LostKeys(List<MissingKey> keys, List<String> notes) {
                                     + ", which only `ferrohsm backup restore` brings back."
                             : "The token " + PlainText.quoted(label) + " lacks objects too: choose it with --token.");
         }
-        return notes;
+        return new LostKeys(keys, notes, warnings);
     }
 
     /** What messages call a key. */

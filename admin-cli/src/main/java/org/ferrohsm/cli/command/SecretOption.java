@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.ferrohsm.cli.input.PinSource;
-import org.ferrohsm.cli.input.RememberingTerminal;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.seal.SecretLines;
 import org.ferrohsm.core.seal.slip39.ShareText;
@@ -67,11 +66,8 @@ public final class SecretOption implements AutoCloseable {
             try (SecretLines lines = new SecretLines(new ArrayList<>())) {
                 for (String source : sources) {
                     lines.lines()
-                            .add(pins.current(
-                                    source.equals(ASK) ? null : source,
-                                    RememberingTerminal.SEAL_SECRET,
-                                    NAME,
-                                    text -> shares(text, source)));
+                            .add(pins.sealSecret(
+                                    source.equals(ASK) ? null : source, NAME, text -> shares(text, source)));
                 }
                 secrets = lines.text();
             }

@@ -24,6 +24,12 @@ public final class AskingTerminal implements Terminal {
     }
 
     @Override
+    public Optional<char[]> freshSecret(String prompt) {
+        out.flush();
+        return terminal.freshSecret(PlainText.line(prompt));
+    }
+
+    @Override
     public Optional<String> line(String prompt) {
         out.flush();
         return terminal.line(PlainText.paragraph(prompt));

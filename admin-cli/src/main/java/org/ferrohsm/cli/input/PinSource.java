@@ -55,15 +55,25 @@ public final class PinSource {
      * @param option the option that could give it
      */
     public SecretBytes current(@Nullable String given, String whose, String option) {
-        return current(given, whose, option, text -> Optional.empty());
+        return given == null
+                ? SecretBytes.adopt(typed(terminal::secret, whose, option))
+                : found(given, whose, option, text -> Optional.empty());
     }
 
-    /** The same for a secret that may take several lines. If {@code finder} finds none in a file or variable, it is read as a PIN is. */
-    public SecretBytes current(
-            @Nullable String given, String whose, String option, Function<SecretBytes, Optional<SecretBytes>> finder) {
-        if (given == null) {
-            return SecretBytes.adopt(typed(whose, option));
-        }
+    /**
+     * A seal's passphrase or share. Each answer at the terminal is another share, so it is always asked for. If {@code finder} finds no
+     * shares in a file or variable, that is read as a PIN is.
+     */
+    public SecretBytes sealSecret(
+            @Nullable String given, String option, Function<SecretBytes, Optional<SecretBytes>> finder) {
+        String whose = "passphrase or share";
+        return given == null
+                ? SecretBytes.adopt(typed(terminal::freshSecret, whose, option))
+                : found(given, whose, option, finder);
+    }
+
+    private SecretBytes found(
+            String given, String whose, String option, Function<SecretBytes, Optional<SecretBytes>> finder) {
         byte[] content = content(given, option);
         try (SecretBytes text = SecretBytes.copyOf(content)) {
             return finder.apply(text)
@@ -105,12 +115,13 @@ public final class PinSource {
 
     /** A PIN to be set: what is typed is asked for twice. */
     public SecretBytes fresh(@Nullable String given, String whose, String option) {
-        SecretBytes first = typeable(given == null ? typed("new " + whose, option) : read(given, option), whose);
+        SecretBytes first = typeable(
+                given == null ? typed(terminal::freshSecret, "new " + whose, option) : read(given, option), whose);
         if (given != null) {
             return first;
         }
         boolean same = false;
-        try (SecretBytes again = SecretBytes.adopt(typed("new " + whose + " again", option))) {
+        try (SecretBytes again = SecretBytes.adopt(typed(terminal::freshSecret, "new " + whose + " again", option))) {
             same = first.matches(again);
         } finally {
             if (!same) {
@@ -209,8 +220,8 @@ public final class PinSource {
         return Arrays.copyOfRange(content, line.begin(), line.end());
     }
 
-    private byte[] typed(String whose, String option) {
-        char[] typed = terminal.secret(whose + ": ")
+    private byte[] typed(Function<String, Optional<char[]>> ask, String whose, String option) {
+        char[] typed = ask.apply(whose + ": ")
                 .orElseThrow(() -> new CliException(
                         ExitCode.LOGIN_NEEDED,
                         "the " + whose + " is needed, and there is no terminal to ask for it: give " + option

@@ -9,9 +9,6 @@ import java.util.Optional;
 
 /** A terminal at which a PIN that is in use is typed once; new PINs are asked for each time. */
 public final class RememberingTerminal implements Terminal, AutoCloseable {
-    /** What the prompt for a seal's secret begins with. Each answer is another share, so none is remembered. */
-    public static final String SEAL_SECRET = "passphrase or share";
-
     private final Terminal terminal;
     private final Map<String, char[]> typed = new HashMap<>();
 
@@ -21,9 +18,6 @@ public final class RememberingTerminal implements Terminal, AutoCloseable {
 
     @Override
     public Optional<char[]> secret(String prompt) {
-        if (prompt.startsWith("new ") || prompt.startsWith(SEAL_SECRET)) {
-            return terminal.secret(prompt);
-        }
         char[] known = typed.get(prompt);
         if (known != null) {
             return Optional.of(known.clone());
@@ -31,6 +25,11 @@ public final class RememberingTerminal implements Terminal, AutoCloseable {
         Optional<char[]> answer = terminal.secret(prompt);
         answer.ifPresent(secret -> typed.put(prompt, secret.clone()));
         return answer;
+    }
+
+    @Override
+    public Optional<char[]> freshSecret(String prompt) {
+        return terminal.freshSecret(prompt);
     }
 
     /** Forgets what was typed: it was wrong, or has been changed. */

@@ -9,6 +9,11 @@ public interface Terminal {
     /** What was typed, without showing it; empty if nobody is there. The characters are the caller's to wipe. */
     Optional<char[]> secret(String prompt);
 
+    /** Asks for a secret that must be typed each time, even in a shell that remembers PINs. */
+    default Optional<char[]> freshSecret(String prompt) {
+        return secret(prompt);
+    }
+
     /** What was typed; empty if nobody is there. */
     Optional<String> line(String prompt);
 

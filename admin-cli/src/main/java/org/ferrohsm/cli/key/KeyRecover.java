@@ -99,9 +99,7 @@ public final class KeyRecover extends Verb {
             if (all) {
                 explain(lost, chosen, blocked);
             }
-            lost.notes().stream()
-                    .filter(note -> note.startsWith("Warning") || all)
-                    .forEach(invocation::remark);
+            (all ? lost.notes() : lost.warnings()).forEach(invocation::remark);
             return blocked.isEmpty() ? ExitCode.OK : ExitCode.REFUSED;
         }
     }

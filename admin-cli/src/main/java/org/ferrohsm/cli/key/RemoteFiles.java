@@ -106,7 +106,8 @@ record RemoteFiles(RemoteSigner remote) {
 
     Optional<OpenPgpCertificate> certificate(long version) {
         Answer answer = remote.client().send(Call.get(remote.path("/openpgp?version=" + version)));
-        return answer.status() == 404 && answer.problem().contains("OpenPGP")
+        // A missing key or version is a 404 too, but with a fault.
+        return answer.status() == 404 && answer.isRefusal() && !answer.hasFault()
                 ? Optional.empty()
                 : Optional.of(OpenPgpCertificate.read(answer.require().http().body()));
     }

@@ -45,9 +45,7 @@ record AccountKeys(byte[] keySet, Optional<String> failure) {
             Stream.concat(keys(own), more.valueStream()).distinct().forEach(all.putArray("keys")::add);
             return new AccountKeys(all.toString().getBytes(UTF_8), Optional.empty());
         } catch (IOException e) {
-            // The advice of WebDocument names options of other commands.
-            return new AccountKeys(
-                    own, Optional.of(String.valueOf(e.getMessage()).replaceFirst("\\. If .*", "")));
+            return new AccountKeys(own, Optional.of(String.valueOf(e.getMessage())));
         }
     }
 
@@ -63,7 +61,7 @@ record AccountKeys(byte[] keySet, Optional<String> failure) {
 
     private static JsonNode download(HttpSender sender, String url) throws IOException {
         try {
-            return JSON.readTree(WebDocument.fetch(sender, url, "").text());
+            return JSON.readTree(WebDocument.fetchWithoutAdvice(sender, url).text());
         } catch (JsonProcessingException e) {
             throw new IOException(url + " has not answered with JSON", e);
         }

@@ -48,6 +48,11 @@ public record Answer(String origin, HttpAnswer http) {
         return parsed().path("detail").isTextual();
     }
 
+    /** Whether the token has refused the call, rather than the service itself. */
+    public boolean hasFault() {
+        return parsed().has("fault");
+    }
+
     /** Why the call failed. */
     public String problem() {
         JsonNode detail = parsed().path("detail");

@@ -13,20 +13,20 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.ferrohsm.audit.log.AnchorException;
+import org.ferrohsm.audit.log.DurableFiles;
 import org.ferrohsm.audit.verify.AuditEvidence;
 import org.ferrohsm.audit.verify.AuditInputs;
 import org.ferrohsm.audit.verify.AuditInputs.Input;
 import org.ferrohsm.core.admin.AuditOperations.AnchorPlace;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.http.Proxies;
+import org.ferrohsm.core.remote.ForeignText;
 import org.ferrohsm.platform.PrivateFiles;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +35,7 @@ public final class AnchorCopies {
     /** A configured anchor that was not compared: reading it has {@code failed}, or its kind is never read. */
     public record Unread(String name, String why, boolean failed) {
         public String sentence() {
-            return "The configured anchor " + name + " was not read: " + why + (why.endsWith(".") ? "" : ".");
+            return "The configured anchor " + name + " was not read: " + ForeignText.withFullStop(why);
         }
     }
 
@@ -143,7 +143,7 @@ public final class AnchorCopies {
         }
         return e instanceof AccessDeniedException
                 ? "permission denied for " + e.getMessage()
-                : String.valueOf(e.getMessage()).replaceAll("\\s+", " ");
+                : ForeignText.onOneLine(String.valueOf(e.getMessage()));
     }
 
     private final class Opened implements Closeable {
@@ -272,24 +272,8 @@ public final class AnchorCopies {
 
         private Path scratch() throws IOException {
             Path folder = PrivateFiles.createTempFolder("ferrohsm-anchor").toAbsolutePath();
-            open.push(() -> {
-                try (Stream<Path> files = Files.walk(folder)) {
-                    for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                        delete(file);
-                    }
-                }
-            });
+            open.push(() -> DurableFiles.deleteTree(folder));
             return folder;
-        }
-
-        private static void delete(Path file) throws IOException {
-            try {
-                Files.delete(file);
-            } catch (AccessDeniedException e) {
-                // Git makes its objects read-only, and Windows does not delete those.
-                file.toFile().setWritable(true);
-                Files.delete(file);
-            }
         }
 
         @Override

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.ferrohsm.audit.log.AnchorException;
 import org.ferrohsm.core.http.Endpoint;
 import org.ferrohsm.core.http.Proxies;
+import org.ferrohsm.core.remote.ForeignError;
 import org.ferrohsm.platform.Host;
 import org.ferrohsm.platform.PrivateFiles;
 import org.jspecify.annotations.Nullable;
@@ -127,8 +128,9 @@ final class Git {
             int code = waitFor(process, limit);
             String text = new String(printed.readNBytes(MAX_OUTPUT), StandardCharsets.UTF_8).strip();
             if (code != 0) {
+                String shown = Endpoint.redact(text);
                 throw new AnchorException(
-                        "git " + verb + " in " + repository + " failed: " + Endpoint.redact(text), null);
+                        "git " + verb + " in " + repository + " failed: " + shown, new ForeignError(shown));
             }
             return text;
         } finally {

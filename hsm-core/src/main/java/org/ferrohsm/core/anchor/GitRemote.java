@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Scanner;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.log.AnchorException;
 import org.ferrohsm.audit.tlog.SignedNote;
+import org.ferrohsm.core.remote.ForeignError;
 import org.ferrohsm.platform.PrivateFiles;
 
 /** Keeps a git anchor's branch in step with a server that other machines push to as well. The caller holds the anchor's lock. */
@@ -26,8 +26,8 @@ final class GitRemote {
     private static final String PUSHED = "refs/ferrohsm/pushed";
 
     /** The first is for a branch that moved before the push, the others for one that moved during it. */
-    private static final Pattern MOVED =
-            Pattern.compile("\\[rejected]|cannot lock ref|failed to update ref|incorrect old value");
+    private static final List<String> MOVED =
+            List.of("[rejected]", "cannot lock ref", "failed to update ref", "incorrect old value");
 
     private final Git git;
     private final String url;
@@ -46,7 +46,7 @@ final class GitRemote {
 
     /** Whether a push failed because another machine pushed first. */
     static boolean hasMoved(AnchorException failure) {
-        return MOVED.matcher(String.valueOf(failure.getMessage())).find();
+        return MOVED.stream().anyMatch(words -> ForeignError.reports(failure, words));
     }
 
     boolean hasBranch() throws IOException, InterruptedException, AnchorException {

@@ -11,9 +11,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
@@ -22,7 +20,6 @@ import java.util.Arrays;
 import java.util.UUID;
 import org.ferrohsm.audit.log.AuditSource;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.seal.RootEntry;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootKeys;
@@ -73,14 +70,14 @@ public final class BackupFile implements AutoCloseable {
             out.writeLong(id.getLeastSignificantBits());
         }
 
-        static Header read(DataInputStream in, Path file) throws IOException {
+        static Header read(DataInputStream in, BackupSource source) throws IOException {
             if (!Arrays.equals(in.readNBytes(TITLE.length), TITLE)) {
-                throw Fault.ARGUMENTS_BAD.because(file + " is not a backup written by `ferrohsm backup create`");
+                throw Fault.ARGUMENTS_BAD.because(
+                        source.name() + " is not a backup written by `ferrohsm backup create`");
             }
             int length = in.readInt();
             if (length < 0 || length > RootEntry.MAX_LENGTH) {
-                throw Fault.DATA_INVALID.because(
-                        "the header of the backup " + file + " is damaged; use another backup");
+                throw source.damaged("the header of the backup " + source.name() + " is damaged", null);
             }
             byte[] root = new byte[length];
             in.readFully(root);
@@ -121,13 +118,19 @@ public final class BackupFile implements AutoCloseable {
      *     ARGUMENTS_BAD if the file cannot be read
      */
     public static BackupFile open(Path file, SealKeySource seal) {
+        return open(BackupSource.of(file), seal);
+    }
+
+    /** Opens a backup that messages call by the name in {@code source}. */
+    public static BackupFile open(BackupSource source, SealKeySource seal) {
         try {
-            DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file), 1 << 16));
+            DataInputStream in =
+                    new DataInputStream(new BufferedInputStream(Files.newInputStream(source.file()), 1 << 16));
             boolean opened = false;
             try {
-                Header header = Header.read(in, file);
-                RootEntry seals = RootEntry.parse(header.root, file.toString());
-                RootKey root = seal.open(seals, file.toString());
+                Header header = Header.read(in, source);
+                RootEntry seals = RootEntry.parse(header.root, source.name());
+                RootKey root = seal.open(seals, source.name());
                 opened = true;
                 return new BackupFile(seals, root, key(root, header.id), in);
             } finally {
@@ -136,16 +139,8 @@ public final class BackupFile implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            throw unreadable(file, e);
+            throw source.unreadable(e);
         }
-    }
-
-    /** For the two usual causes, Java's message is only the file's name. */
-    static HsmException unreadable(Path file, IOException cause) {
-        String why = cause instanceof NoSuchFileException
-                ? "there is no such file"
-                : cause instanceof AccessDeniedException ? "permission denied" : cause.getMessage();
-        return Fault.ARGUMENTS_BAD.because("cannot read the backup " + file + ": " + why, cause);
     }
 
     private static SecretBytes key(RootKey root, UUID id) {

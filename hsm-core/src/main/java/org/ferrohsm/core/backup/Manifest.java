@@ -62,25 +62,30 @@ public record Manifest(String proof, AuditRecord record) {
      *     written
      */
     public static Manifest read(Path file, Progress progress) {
+        return read(BackupSource.of(file), progress);
+    }
+
+    /** Reads a backup that messages call by the name in {@code source}. */
+    public static Manifest read(BackupSource source, Progress progress) {
         MessageDigest digest = HostJce.sha256();
-        try (InputStream whole = new Counted(Files.newInputStream(file), Files.size(file), progress);
+        try (InputStream whole = new Counted(Files.newInputStream(source.file()), Files.size(source.file()), progress);
                 DataInputStream in =
                         new DataInputStream(new DigestInputStream(new BufferedInputStream(whole, 1 << 16), digest))) {
-            BackupFile.Header.read(in, file);
+            BackupFile.Header.read(in, source);
             while (SealedInput.Segment.read(in).kind() != SealedOutput.LAST) {
                 // The next one.
             }
             byte[] found = digest.digest();
             String proof = new String(in.readNBytes(MAX_PROOF + 1), StandardCharsets.UTF_8);
-            return of(file, found, proof);
+            return of(source, found, proof);
         } catch (EOFException e) {
-            throw Fault.DATA_INVALID.because("the backup " + file + " is truncated; use another backup", e);
+            throw source.damaged("the backup " + source.name() + " is truncated", e);
         } catch (IOException e) {
-            throw BackupFile.unreadable(file, e);
+            throw source.unreadable(e);
         }
     }
 
-    private static Manifest of(Path file, byte[] digest, String text) {
+    private static Manifest of(BackupSource source, byte[] digest, String text) {
         try {
             InclusionProof proof = InclusionProof.parse(text);
             AuditRecord record = AuditRecord.parse(proof.leaf());
@@ -93,14 +98,13 @@ public record Manifest(String proof, AuditRecord record) {
                 return new Manifest(text, record);
             }
         } catch (NoteException | CborException e) {
-            throw changed(file, e);
+            throw changed(source, e);
         }
-        throw changed(file, null);
+        throw changed(source, null);
     }
 
-    private static HsmException changed(Path file, @Nullable Exception cause) {
-        String what = "the backup " + file + " has been changed or damaged; use another backup";
-        return cause == null ? Fault.DATA_INVALID.because(what) : Fault.DATA_INVALID.because(what, cause);
+    private static HsmException changed(BackupSource source, @Nullable Exception cause) {
+        return source.damaged("the backup " + source.name() + " has been changed or damaged", cause);
     }
 
     /**

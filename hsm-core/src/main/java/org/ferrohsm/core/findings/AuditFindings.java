@@ -6,6 +6,7 @@ import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.findings.Observation.Detail;
 import org.ferrohsm.core.maintenance.StoredLog;
 import org.ferrohsm.core.protection.Condition;
+import org.ferrohsm.core.remote.ForeignText;
 
 /** The size of the audit log, and whether evidence of it leaves the machine. */
 final class AuditFindings {
@@ -41,7 +42,7 @@ final class AuditFindings {
                         .ok(FindingKind.ANCHOR, anchor.name() + " accepts checkpoints")
                         .about(anchor.name());
             } else {
-                failed(examination, anchor.name(), anchor.name() + ": " + problem.replaceAll("\\s+", " "));
+                failed(examination, anchor.name(), anchor.name() + ": " + ForeignText.onOneLine(problem));
             }
         });
     }

@@ -17,13 +17,13 @@ import org.ferrohsm.audit.log.DurableFiles;
 import org.ferrohsm.core.admin.RecoveryOperations.StoredEntry;
 import org.ferrohsm.core.admin.RecoveryOperations.StoredObject;
 import org.ferrohsm.core.backup.BackupFile;
+import org.ferrohsm.core.backup.BackupSource;
 import org.ferrohsm.core.backup.ChainFile;
 import org.ferrohsm.core.backup.Change;
 import org.ferrohsm.core.backup.Increment;
 import org.ferrohsm.core.backup.Manifest;
 import org.ferrohsm.core.backup.RowSink;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.named.LostRows;
 import org.ferrohsm.core.seal.RootEntry;
 import org.ferrohsm.core.seal.RootKey;
@@ -71,18 +71,16 @@ final class RecoverySource implements AutoCloseable {
                     && ChainFile.parse(source).filter(name -> name.number() > 0).isPresent()) {
                 readIncrement(staged, source, keys.current());
             } else {
-                readBackup(staged, seals);
+                readBackup(new BackupSource(staged, source, true), seals);
             }
         } catch (IOException e) {
             throw Fault.DATA_INVALID.because("cannot read " + source + ": " + e.getMessage(), e);
-        } catch (HsmException e) {
-            throw e.fault().because(String.valueOf(e.getMessage()).replace(staged.toString(), source), e);
         } finally {
             discardFile();
         }
     }
 
-    private void readBackup(Path staged, SealKeySource seals) {
+    private void readBackup(BackupSource staged, SealKeySource seals) {
         Manifest.read(staged, (done, total) -> RunningCall.checkpoint());
         try (BackupFile backup = BackupFile.open(staged, seals)) {
             use(backup.keys());

@@ -41,6 +41,15 @@ public record WebDocument(String text, Optional<Long> maxAge) {
 
     /** Fetches a document, without following redirects. {@code token} is sent as a bearer token, unless it is empty. */
     public static WebDocument fetch(HttpSender sender, String url, String token) throws IOException {
+        return fetch(sender, url, token, true);
+    }
+
+    /** Internal. Fetches a document for a command that has no options for a token or a CA, so a failure advises none. */
+    public static WebDocument fetchWithoutAdvice(HttpSender sender, String url) throws IOException {
+        return fetch(sender, url, "", false);
+    }
+
+    private static WebDocument fetch(HttpSender sender, String url, String token, boolean advises) throws IOException {
         if (!isSafe(url)) {
             throw new IOException("\"" + url + "\" is not an https:// address");
         }
@@ -49,19 +58,21 @@ public record WebDocument(String text, Optional<Long> maxAge) {
             headers.put("Authorization", "Bearer " + token);
         }
         try {
-            return read(new Retries().send(() -> sender.send("GET", URI.create(url), headers, new byte[0])));
+            return read(new Retries().send(() -> sender.send("GET", URI.create(url), headers, new byte[0])), advises);
         } catch (SSLException e) {
             throw new IOException(
-                    "cannot fetch " + url + ": TLS failed. If the server has a private CA, name it with --ca", e);
+                    "cannot fetch " + url + ": TLS failed"
+                            + (advises ? ". If the server has a private CA, name it with --ca" : ""),
+                    e);
         } catch (IOException | IllegalArgumentException e) {
             throw new IOException("cannot fetch " + url + ": " + e.getMessage(), e);
         }
     }
 
-    private static WebDocument read(HttpAnswer answer) throws IOException {
+    private static WebDocument read(HttpAnswer answer, boolean advises) throws IOException {
         if (answer.status() != 200) {
             throw new IOException("the server answered with " + answer.describe()
-                    + (answer.status() == 401 || answer.status() == 403
+                    + (advises && (answer.status() == 401 || answer.status() == 403)
                             ? ". If it wants a token, as Kubernetes does, check --jwks-token-file of `ferrohsm client jwt`"
                             : ""));
         }

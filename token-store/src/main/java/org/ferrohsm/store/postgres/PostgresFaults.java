@@ -56,6 +56,7 @@ final class PostgresFaults {
         if (PostgresUrl.isUnixSocket(host) && failure.getCause() instanceof SocketException cause) {
             return String.valueOf(cause.getMessage());
         }
+        // The driver ends with a full stop, and sometimes with advice of its own.
         return String.valueOf(failure.getMessage()).replaceFirst("(?s)\\.( Check .*)?$", "");
     }
 

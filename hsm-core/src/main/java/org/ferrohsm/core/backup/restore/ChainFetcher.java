@@ -11,10 +11,9 @@ import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.ferrohsm.core.backup.BackupFile;
+import org.ferrohsm.core.backup.BackupSource;
 import org.ferrohsm.core.backup.Increment;
 import org.ferrohsm.core.backup.Manifest;
 import org.ferrohsm.core.backup.Progress;
@@ -48,13 +47,12 @@ final class ChainFetcher {
     /** Fetches the full backup, once, and checks it as far as that needs no key. */
     Manifest manifest() throws IOException, DamagedChainException {
         if (manifest == null) {
-            Path file = ChainCopy.file(folder, 0);
-            byte[] digest = download(file);
+            byte[] digest = download(source().file());
             Manifest read;
             try {
-                read = naming(() -> Manifest.read(file, (at, of) -> {}));
+                read = Manifest.read(source(), (at, of) -> {});
             } catch (HsmException e) {
-                throw new DamagedChainException(String.valueOf(e.getMessage()).replace("; use another backup", ""), e);
+                throw new DamagedChainException(String.valueOf(e.getMessage()), e);
             }
             if (!read.record().log().equals(chain.first().log())) {
                 throw new DamagedChainException(
@@ -90,7 +88,7 @@ final class ChainFetcher {
      */
     Optional<ChainCopy> fetch(Until until, SealKeySource seals) throws IOException, DamagedChainException {
         Manifest full = manifest();
-        try (BackupFile backup = naming(() -> BackupFile.open(ChainCopy.file(folder, 0), seals));
+        try (BackupFile backup = BackupFile.open(source(), seals);
                 RootKeys keys = backup.keys()) {
             ChainCopy copy = ChainCopy.of(chain.name(), folder, full, lastRecord(backup, full));
             return until.admits(copy.last()) ? Optional.of(extend(copy, until, keys.current())) : Optional.empty();
@@ -203,14 +201,8 @@ final class ChainFetcher {
         progress.at(Math.min(done, total), total);
     }
 
-    /** Messages have to name the file in the place, not its copy. */
-    private <T> T naming(Supplier<T> work) {
-        try {
-            return work.get();
-        } catch (HsmException e) {
-            String message = Objects.toString(e.getMessage(), "")
-                    .replace(ChainCopy.file(folder, 0).toString(), chain.describe(0));
-            throw e.fault().because(message, e);
-        }
+    /** The copy of the full backup. Messages name the file in the place instead. */
+    private BackupSource source() {
+        return new BackupSource(ChainCopy.file(folder, 0), chain.describe(0), false);
     }
 }

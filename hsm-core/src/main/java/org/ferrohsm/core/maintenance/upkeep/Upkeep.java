@@ -18,6 +18,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Requester;
 import org.ferrohsm.core.maintenance.ArchiveAttachments;
+import org.ferrohsm.core.remote.ForeignText;
 import org.ferrohsm.crypto.engine.RunningCall;
 import org.ferrohsm.store.api.ReserveUse;
 
@@ -207,7 +208,7 @@ public final class Upkeep {
     }
 
     private static Step failed(String name, String why) {
-        return new Step(name, Outcome.FAILED, why.endsWith(".") ? why : why + ".");
+        return new Step(name, Outcome.FAILED, ForeignText.withFullStop(why));
     }
 
     private static Step notTried(String name) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.remote.ForeignError;
 import org.ferrohsm.core.seal.evidence.Hashes;
 import org.ferrohsm.core.seal.evidence.NitroDocument;
 import org.ferrohsm.core.seal.evidence.Recipient;
@@ -72,7 +73,7 @@ final class AwsAttested implements Verifier {
         try {
             kms.unwrap(ciphertext, context).close();
         } catch (HsmException e) {
-            if (String.valueOf(e.getMessage()).contains("AccessDeniedException")) {
+            if (ForeignError.reports(e, "AccessDeniedException")) {
                 return;
             }
             throw e;

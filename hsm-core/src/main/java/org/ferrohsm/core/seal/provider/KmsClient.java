@@ -27,6 +27,7 @@ import org.ferrohsm.core.http.HttpSender;
 import org.ferrohsm.core.http.Proxies;
 import org.ferrohsm.core.http.Retries;
 import org.ferrohsm.core.remote.FlatJson;
+import org.ferrohsm.core.remote.ForeignError;
 import org.ferrohsm.core.text.Printable;
 
 /** Sends requests to a key service or an identity service, repeats those that fail in passing, and reads the answers. */
@@ -193,8 +194,10 @@ final class KmsClient {
             String later = answer.retryAfter()
                     .map(time -> "; it asks to try again in " + time.toSeconds() + " s")
                     .orElse("");
-            throw Fault.DEVICE_ERROR.because(uri.getAuthority() + " refused with " + quote(answer.describe())
-                    + reasons(reply(url, answer.body()).values()) + later);
+            String reasons = reasons(reply(url, answer.body()).values());
+            throw Fault.DEVICE_ERROR.because(
+                    uri.getAuthority() + " refused with " + quote(answer.describe()) + reasons + later,
+                    new ForeignError(reasons));
         }
         return answer.body();
     }

@@ -11,6 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.remote.ForeignError;
 import org.ferrohsm.core.seal.SealFields;
 import org.ferrohsm.core.seal.SealProvider;
 import org.ferrohsm.core.secret.SecretBytes;
@@ -80,7 +81,7 @@ final class TpmProvider implements SealProvider {
             } catch (IOException e) {
                 throw TpmTools.fileFailure(e);
             } catch (HsmException e) {
-                if (attempt == ATTEMPTS || !String.valueOf(e.getMessage()).contains(PCR_CHANGED)) {
+                if (attempt == ATTEMPTS || !ForeignError.reports(e, PCR_CHANGED)) {
                     throw e;
                 }
             }

@@ -7,9 +7,10 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
+import org.ferrohsm.audit.log.DurableFiles;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.remote.ForeignError;
 import org.ferrohsm.platform.Feature;
 import org.ferrohsm.platform.Host;
 import org.ferrohsm.platform.PrivateFiles;
@@ -40,7 +41,8 @@ final class TpmTools implements AutoCloseable {
         }
         if (run.status() != 0) {
             throw Fault.DEVICE_ERROR.because(
-                    "tpm2_" + command.split(" ", 2)[0] + " failed on " + tcti + ": " + run.reason());
+                    "tpm2_" + command.split(" ", 2)[0] + " failed on " + tcti + ": " + run.reason(),
+                    new ForeignError(run.reason()));
         }
         return run.output();
     }
@@ -82,12 +84,7 @@ final class TpmTools implements AutoCloseable {
         try {
             endSession();
         } finally {
-            try (Stream<Path> files = Files.list(folder)) {
-                for (Path file : files.toList()) {
-                    Files.delete(file);
-                }
-            }
-            Files.delete(folder);
+            DurableFiles.deleteTree(folder);
         }
     }
 }
