@@ -74,7 +74,7 @@ final class SharedRuntimes {
     private static void prepareForExit(HsmRuntime runtime) {
         try {
             runtime.prepareForExit();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             // Nobody is left who could act on it.
         }
     }

@@ -10,10 +10,10 @@ import java.util.function.BiFunction;
 import org.ferrohsm.bridge.handler.Library;
 import org.ferrohsm.bridge.handler.Prefetch;
 import org.ferrohsm.core.ck.Ckr;
-import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.wire.Call;
 import org.ferrohsm.wire.WireReader;
 import org.ferrohsm.wire.WireWriter;
+import org.ferrohsm.wire.internal.MalformedMessageException;
 
 /**
  * Several calls in one message (docs/spec/wire.md, "Batches"). Each runs as if it had come alone.
@@ -36,7 +36,7 @@ record Batch(long session, Prefetch prefetch, long subject, List<ByteBuffer> cal
         long subject = in.ulong();
         int count = in.count(Integer.BYTES);
         if (count == 0 || count > MOST_CALLS) {
-            throw Fault.DEVICE_ERROR.because("malformed message: a batch has 1 to " + MOST_CALLS + " calls");
+            throw MalformedMessageException.because("a batch has 1 to " + MOST_CALLS + " calls");
         }
         List<ByteBuffer> calls = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -52,7 +52,7 @@ record Batch(long session, Prefetch prefetch, long subject, List<ByteBuffer> cal
      * @param buffer has the request, and gets the answer
      * @param answerer answers a request into a buffer
      */
-    Answer run(Library library, ByteBuffer buffer, BiFunction<ByteBuffer, ByteBuffer, Answer> answerer) {
+    Answer run(Library library, ByteBuffer buffer, BiFunction<ByteBuffer, ByteBuffer, Answer> answerer, DebugLog log) {
         long revision = library.revision();
         int succeeded = 0;
         Answer answer = null;
@@ -75,7 +75,8 @@ record Batch(long session, Prefetch prefetch, long subject, List<ByteBuffer> cal
         out.ulong(succeeded);
         out.ulong(revision);
         out.ulong(library.operations(session));
-        (succeeded == calls.size() ? prefetch : Prefetch.NOTHING).write(library, session, subject, out);
+        (succeeded == calls.size() ? prefetch : Prefetch.NOTHING)
+                .write(library, session, subject, out, failure -> log.dropped("a prefetch", failure));
         return new Answer(Call.C_Batch, Ckr.CKR_OK, out, out.end());
     }
 

@@ -79,19 +79,19 @@ public final class Bridge {
             if (call == Call.C_Batch && alone) {
                 Batch batch = Batch.read(in);
                 return library.withoutWaiting(() -> batch.run(
-                        library, into, (each, place) -> answer(each, each.capacity(), place, admission, false)));
+                        library, into, (each, place) -> answer(each, each.capacity(), place, admission, false), log));
             }
             WireWriter out = WireWriter.answer(into, call, in.givesBack());
             library.serve(handlers.of(call), in, out);
             return new Answer(call, Ckr.CKR_OK, out, out.end());
         } catch (HsmException e) {
-            return failed(into, call, ReturnValues.of(library.failed(call, e)), e);
+            return failed(into, call, ReturnValues.of(library.failed(call, log.withErrorId(name(call), e))), e);
         } catch (ClosedSecretException e) {
             return failed(into, call, Ckr.CKR_USER_NOT_LOGGED_IN, e);
-        } catch (OutOfMemoryError e) {
-            return failed(into, call, Ckr.CKR_HOST_MEMORY, e);
         } catch (Throwable e) {
-            return failed(into, call, Ckr.CKR_GENERAL_ERROR, e);
+            Fault fault = e instanceof OutOfMemoryError ? Fault.HOST_MEMORY : Fault.GENERAL_ERROR;
+            HsmException told = fault.because(log.unexpected(name(call), e));
+            return failed(into, call, ReturnValues.of(library.failed(call, told)), e);
         } finally {
             library.measure(length);
         }
@@ -115,9 +115,13 @@ public final class Bridge {
     }
 
     private Answer failed(ByteBuffer buffer, @Nullable Call call, long returnValue, Throwable reason) {
-        log.failed(call == null ? "message" : call.name(), Ckr.name(returnValue), reason);
+        log.failed(name(call), Ckr.name(returnValue), reason);
         WireWriter out = WireWriter.answer(buffer, Call.ERROR);
         return new Answer(call == null ? Call.ERROR : call, returnValue, out, out.error(returnValue));
+    }
+
+    private static String name(@Nullable Call call) {
+        return call == null ? "message" : call.name();
     }
 
     private int length(Answer answer) {

@@ -4,77 +4,106 @@ package org.ferrohsm.bridge;
 
 import java.io.PrintStream;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.ferrohsm.audit.failure.BoundedFailureLog;
+import org.ferrohsm.audit.failure.UnexpectedFailure;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.text.Printable;
+import org.ferrohsm.wire.internal.MalformedMessageException;
+import org.jspecify.annotations.Nullable;
 
-/** Where the reason of a failed call goes if FERROHSM_DEBUG is set and not empty: one line each. Else nowhere. */
+/**
+ * Logs failed calls. If FERROHSM_DEBUG is set and not empty, each gets a line. Otherwise a host program's output gets nothing,
+ * and a daemon's log only its internal errors and what is wrong with the store.
+ */
 public final class DebugLog {
-    private static final int REMEMBERED = 256;
+    private static final int MOST_CAUSES = 16;
 
-    private final PrintStream stream;
     private final boolean wanted;
-    private final boolean attended;
+    private final Consumer<String> lines;
 
-    /** Each is said once: a damaged store fails every call in the same way, and a client can run into its limits at will. */
-    private final Set<String> said = ConcurrentHashMap.newKeySet();
+    /** Null in a host program. */
+    private final @Nullable BoundedFailureLog failures;
 
-    private DebugLog(Map<String, String> environment, PrintStream stream, boolean attended) {
-        this.stream = stream;
+    private DebugLog(Map<String, String> environment, Consumer<String> lines, @Nullable BoundedFailureLog failures) {
         this.wanted = !environment.getOrDefault("FERROHSM_DEBUG", "").isEmpty();
-        this.attended = attended;
+        this.lines = lines;
+        this.failures = failures;
     }
 
+    /** For a host program. */
     public DebugLog(Map<String, String> environment, PrintStream stream) {
-        this(environment, stream, false);
+        this(environment, line -> stream.println("ferrohsm: " + Printable.line(line)), null);
     }
 
-    /** For a daemon, whose log somebody reads: it always says, once, what is wrong with the store. */
-    public static DebugLog ofDaemon(Map<String, String> environment, PrintStream stream) {
-        return new DebugLog(environment, stream, true);
+    /** For a daemon. {@code lines} must make them printable. */
+    public static DebugLog ofDaemon(
+            Map<String, String> environment, Consumer<String> lines, BoundedFailureLog failures) {
+        return new DebugLog(environment, lines, failures);
     }
 
     /** Says that {@code call} ended with {@code returnValue}, and why. */
     void failed(String call, String returnValue, Throwable reason) {
         if (wanted) {
-            stream.println("ferrohsm: " + call + ": " + returnValue + ": " + oneLine(reason));
-        } else if (attended && isOfStore(reason)) {
-            String line = oneLine(reason);
-            if (said.size() > REMEMBERED) {
-                said.clear();
-            }
-            if (said.add(line)) {
-                stream.println("ferrohsm: " + line);
-            }
+            lines.accept(call + ": " + returnValue + ": " + oneLine(reason));
+        } else if (failures != null && isOfStore(reason)) {
+            failures.notice(oneLine(reason));
+        }
+    }
+
+    /** Logs an exception that no call should throw, and returns the message for the caller. */
+    String unexpected(String call, Throwable failure) {
+        return failures == null ? UnexpectedFailure.of(failure).message() : failures.unexpected(call, failure);
+    }
+
+    /** Logs the internal error that has caused {@code failure}, if one has, and adds its id to the caller's message. */
+    public HsmException withErrorId(String call, HsmException failure) {
+        Throwable cause = failure.getCause();
+        if (failures == null || cause == null) {
+            return failure;
+        }
+        return failures.ifUnexpected(call, failure)
+                .map(id -> failure.fault().because(failure.getMessage() + "; " + id, cause))
+                .orElse(failure);
+    }
+
+    /** Logs a failure that no caller learns of, unless it is an expected one. */
+    public void dropped(String where, Throwable failure) {
+        if (failures != null) {
+            failures.ifUnexpected(where, failure);
         }
     }
 
     private static boolean isOfStore(Throwable reason) {
         // A malformed message has the same code, and a client could fill the log with different ones.
         return reason instanceof HsmException failed
-                && !String.valueOf(failed.getMessage()).startsWith("malformed message")
+                && !(failed.getCause() instanceof MalformedMessageException)
                 && (failed.fault() == Fault.DEVICE_ERROR || failed.fault() == Fault.DEVICE_MEMORY);
     }
 
-    /** What was expected to go wrong says it in its message; what was not also says where it happened. */
-    private static String oneLine(Throwable reason) {
+    /** Joins the messages of a failure and its causes. */
+    private String oneLine(Throwable reason) {
         StringBuilder line = new StringBuilder();
         String said = "";
-        for (Throwable each = reason; each != null; each = each.getCause()) {
+        Throwable each = reason;
+        for (int i = 0; each != null && i <= MOST_CAUSES; i++) {
             String message = String.valueOf(each.getMessage());
             if (!message.equals(said)) {
                 line.append(line.isEmpty() ? "" : ", from ")
-                        .append(each instanceof HsmException ? message : each + place(each));
+                        .append(each instanceof HsmException ? message : withPlace(each));
             }
             said = message;
+            each = each.getCause();
         }
-        return Printable.line(line.toString().replaceAll("\\s+", " "));
+        return line.toString().replaceAll("\\s+", " ");
     }
 
-    private static String place(Throwable unexpected) {
-        StackTraceElement[] stack = unexpected.getStackTrace();
-        return stack.length == 0 ? "" : " at " + stack[0];
+    /** Names an exception and where it was thrown. A daemon's log is kept, so it gets no message that could quote a secret. */
+    private String withPlace(Throwable failure) {
+        StackTraceElement[] stack = failure.getStackTrace();
+        boolean showsMessage = failures == null || UnexpectedFailure.isExpected(failure);
+        return (showsMessage ? failure.toString() : failure.getClass().getName())
+                + (stack.length == 0 ? "" : " at " + stack[0]);
     }
 }

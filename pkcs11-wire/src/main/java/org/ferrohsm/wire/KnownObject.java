@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
-import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.wire.internal.MalformedMessageException;
 
 /** A stored object's handle, with what another node needs to accept it (docs/spec/remote.md, "Answers"). */
 public record KnownObject(long handle, UUID id, boolean isPrivate) {
@@ -27,7 +27,7 @@ public record KnownObject(long handle, UUID id, boolean isPrivate) {
     /** Throws DEVICE_ERROR if the bytes are not a whole number of entries. */
     public static List<KnownObject> decode(ByteBuffer bytes) {
         if (bytes.remaining() % SIZE != 0) {
-            throw Fault.DEVICE_ERROR.because("malformed message: a stored object's entry has " + SIZE + " bytes");
+            throw MalformedMessageException.because("a stored object's entry has " + SIZE + " bytes");
         }
         List<KnownObject> objects = new ArrayList<>();
         while (bytes.hasRemaining()) {

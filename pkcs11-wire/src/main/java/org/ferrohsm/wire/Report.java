@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
-import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.wire.internal.MalformedMessageException;
 import org.jspecify.annotations.Nullable;
 
 /** The options of an answer to a network client: what it must know to go on at another node (docs/spec/remote.md, "Answers"). */
@@ -56,7 +56,7 @@ public final class Report {
                 bytes.position(bytes.position() + length);
             }
         } catch (BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException e) {
-            throw Fault.DEVICE_ERROR.because("malformed message: an answer's options cannot be read", e);
+            throw MalformedMessageException.because("an answer's options cannot be read");
         }
         return report;
     }

@@ -12,6 +12,7 @@ import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.wire.internal.MalformedMessageException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +44,8 @@ public final class WireReader {
     /** The same, of any protocol. */
     public WireReader(ByteBuffer buffer, int length, Protocol protocol) {
         if (length < 0 || length > buffer.capacity()) {
-            throw malformed("a request of " + length + " bytes does not fit in a buffer of " + buffer.capacity());
+            throw MalformedMessageException.because(
+                    "a request of " + length + " bytes does not fit in a buffer of " + buffer.capacity());
         }
         this.buffer = buffer;
         this.end = length;
@@ -59,7 +61,7 @@ public final class WireReader {
     public void signature(String expected) {
         int length = count(1);
         if (length != expected.length() || !startsWith(expected)) {
-            throw malformed("expected the signature " + expected);
+            throw MalformedMessageException.because("expected the signature " + expected);
         }
         at += length;
     }
@@ -122,7 +124,7 @@ public final class WireReader {
     public int count(int itemSize) {
         int count = u32();
         if (count < 0 || count > (end - at) / itemSize) {
-            throw malformed(
+            throw MalformedMessageException.because(
                     Integer.toUnsignedLong(count) + " items do not fit in the remaining " + (end - at) + " bytes");
         }
         return count;
@@ -163,7 +165,7 @@ public final class WireReader {
         return switch (octet()) {
             case 1 -> block();
             case 0 -> noBytes(u32());
-            default -> throw malformed("invalid presence flag for a byte array");
+            default -> throw MalformedMessageException.because("invalid presence flag for a byte array");
         };
     }
 
@@ -245,7 +247,7 @@ public final class WireReader {
         return switch (octet()) {
             case 1 -> Output.of(blockOrEmpty());
             case 0 -> Output.lengthOnly(places(u32()));
-            default -> throw malformed("expected a byte array or its length");
+            default -> throw MalformedMessageException.because("expected a byte array or its length");
         };
     }
 
@@ -258,7 +260,7 @@ public final class WireReader {
         boolean given = flag();
         int count = given ? count(Long.BYTES) : places(u32());
         if (!given && count != 0) {
-            throw malformed("an array has a count but no values");
+            throw MalformedMessageException.because("an array has a count but no values");
         }
         long[] values = new long[count];
         for (int i = 0; i < count; i++) {
@@ -270,25 +272,22 @@ public final class WireReader {
     /** Declares the message read. */
     public void end() {
         if (at != end) {
-            throw malformed((end - at) + " bytes left over");
+            throw MalformedMessageException.because((end - at) + " bytes left over");
         }
     }
 
     private void need(int bytes) {
         if (bytes > end - at) {
-            throw malformed("expected " + bytes + " bytes, but only " + (end - at) + " are left");
+            throw MalformedMessageException.because(
+                    "expected " + bytes + " bytes, but only " + (end - at) + " are left");
         }
     }
 
     private static int places(int number) {
         if (number < 0) {
-            throw malformed("invalid buffer size: " + Integer.toUnsignedLong(number) + " items");
+            throw MalformedMessageException.because(
+                    "invalid buffer size: " + Integer.toUnsignedLong(number) + " items");
         }
         return number;
-    }
-
-    /** The fault of a message that does not follow the format. */
-    static HsmException malformed(String detail) {
-        return Fault.DEVICE_ERROR.because("malformed message: " + detail);
     }
 }

@@ -10,6 +10,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.ferrohsm.audit.failure.UnexpectedFailure;
 
 /** Calls one anchor on its own thread with a time limit, which holds even if the call is stuck in the kernel. */
 final class AnchorCalls {
@@ -36,9 +37,15 @@ final class AnchorCalls {
         try {
             return result.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof AnchorException known
-                    ? known
-                    : new AnchorException(String.valueOf(e.getCause()), e);
+            if (e.getCause() instanceof AnchorException known) {
+                throw known;
+            }
+            // The message of a LinkageError is safe to show, because it only names the class or library that is missing.
+            String message = UnexpectedFailure.in(e)
+                    .filter(unexpected -> !(e.getCause() instanceof LinkageError))
+                    .map(UnexpectedFailure::message)
+                    .orElse(String.valueOf(e.getCause()));
+            throw new AnchorException(message, e);
         } catch (TimeoutException e) {
             throw new AnchorException("it did not finish within " + limit.toSeconds() + " s", e);
         } catch (InterruptedException e) {

@@ -157,6 +157,11 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
                 && read(tx -> spools.stream().anyMatch(spool -> spool.state(tx).pending() > 0));
     }
 
+    /** The senders, in the anchors' order, for a caller who steps them in place of {@link #deliverInBackground}. */
+    public List<AnchorSender> senders() {
+        return senders;
+    }
+
     /** Starts the comparisons and deliveries that are due, without waiting for any anchor. */
     public void deliverInBackground() {
         senders.forEach(AnchorSender::startIfDue);
@@ -198,8 +203,10 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
                 senders.stream().map(AnchorSender::start).toList();
         List<Status> all = new ArrayList<>();
         for (int i = 0; i < spools.size(); i++) {
+            String work = "the anchor " + spools.get(i).name();
             String problem = rounds.get(i)
-                    .exceptionally(failure -> Optional.of(String.valueOf(failure.getMessage())))
+                    .exceptionally(
+                            failure -> Optional.of(tree.settings().failures().failed(work, failure)))
                     .join()
                     .orElse(null);
             all.add(status(spools.get(i), problem));
@@ -232,8 +239,10 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
                     .get(GRACE_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException | RuntimeException e) {
+        } catch (TimeoutException e) {
             // The next program sends them.
+        } catch (ExecutionException | RuntimeException e) {
+            tree.settings().failures().failed("sending the last checkpoints", e);
         } finally {
             senders.forEach(AnchorSender::close);
         }

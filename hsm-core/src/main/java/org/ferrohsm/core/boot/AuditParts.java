@@ -3,6 +3,7 @@
 package org.ferrohsm.core.boot;
 
 import java.time.Duration;
+import org.ferrohsm.audit.failure.FailureLog;
 import org.ferrohsm.audit.log.Anchoring;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.log.AuditSettings;
@@ -55,8 +56,8 @@ record AuditParts(
                 Duration.ofSeconds(config.values().number(ConfigKey.AUDIT_CHECKPOINT_SECONDS)));
     }
 
-    AuditWorker startWorker() {
-        return new AuditWorker(checkpoints, checkpointInterval, anchoring, log, leases, events);
+    AuditWorker startWorker(FailureLog failures) {
+        return new AuditWorker(checkpoints, checkpointInterval, anchoring, log, leases, events, failures);
     }
 
     Pruning pruning(TokenStore store) {

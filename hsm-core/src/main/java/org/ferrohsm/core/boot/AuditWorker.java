@@ -3,9 +3,9 @@
 package org.ferrohsm.core.boot;
 
 import java.time.Duration;
-import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.ferrohsm.audit.failure.FailureLog;
 import org.ferrohsm.audit.log.Anchoring;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.log.Checkpoints;
@@ -21,6 +21,11 @@ import org.ferrohsm.core.fault.HsmException;
  * A failed checkpoint is recorded once, until the work succeeds again.
  */
 final class AuditWorker implements AutoCloseable {
+    private static final String CHECKPOINTS = "making checkpoints";
+    private static final String DELIVERY = "starting deliveries to anchors";
+    private static final String INDEXING = "indexing the audit log";
+    private static final String RECORDING = "recording a failed checkpoint";
+
     private static final long MILLIS_TO_END = 20_000;
     /** So that indexing an old log neither delays a checkpoint nor takes a whole core. */
     private static final int BLOCKS_PER_SECOND = 8;
@@ -31,6 +36,7 @@ final class AuditWorker implements AutoCloseable {
     private final AuditLog audit;
     private final UsageLeases leases;
     private final EventLog events;
+    private final FailureLog failures;
     private final Thread thread;
     private final CountDownLatch ending = new CountDownLatch(1);
     private boolean failing;
@@ -41,13 +47,15 @@ final class AuditWorker implements AutoCloseable {
             Anchoring anchoring,
             AuditLog audit,
             UsageLeases leases,
-            EventLog events) {
+            EventLog events,
+            FailureLog failures) {
         this.leases = leases;
         this.checkpoints = checkpoints;
         this.interval = interval;
         this.anchoring = anchoring;
         this.audit = audit;
         this.events = events;
+        this.failures = failures;
         this.thread = new Thread(this::run, "ferrohsm-audit");
         thread.setDaemon(true);
         thread.start();
@@ -55,13 +63,13 @@ final class AuditWorker implements AutoCloseable {
 
     private void run() {
         try {
-            attempt(anchoring::deliverInBackground);
+            attempt(DELIVERY, anchoring::deliverInBackground);
             while (!ending.await(1, TimeUnit.SECONDS)) {
-                boolean signed = attempt(this::work);
-                if (attempt(anchoring::deliverInBackground) && signed) {
+                boolean signed = attempt(CHECKPOINTS, this::work);
+                if (attempt(DELIVERY, anchoring::deliverInBackground) && signed) {
                     failing = false;
                 }
-                quietly(this::index);
+                attemptIndexing(this::index);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -83,37 +91,42 @@ final class AuditWorker implements AutoCloseable {
         }
     }
 
-    private static void quietly(Runnable indexing) {
+    /** A failure is not recorded in the audit log, because a search reads what is not indexed. */
+    private void attemptIndexing(Runnable indexing) {
         try {
             indexing.run();
+            failures.succeeded(INDEXING);
         } catch (RuntimeException | Error e) {
-            // A search reads what is not indexed, and reports what cannot be read.
+            failures.failed(INDEXING, e);
         }
     }
 
     /** Nothing may end the thread, not even a lack of memory: the log would silently get no more checkpoints. */
-    private boolean attempt(Runnable task) {
+    private boolean attempt(String work, Runnable task) {
         try {
             task.run();
+            failures.succeeded(work);
             return true;
         } catch (RuntimeException | Error e) {
+            String reason = failures.failed(work, e);
             Fault fault = e instanceof HsmException known ? known.fault() : Fault.GENERAL_ERROR;
             if (!failing && fault != Fault.DEVICE_MEMORY) {
                 failing = true;
-                record(fault, e);
+                record(fault, reason);
             }
             return false;
         }
     }
 
-    private void record(Fault fault, Throwable failure) {
+    private void record(Fault fault, String reason) {
         try {
             audit.append(AuditEvent.of(AuditAction.CHECKPOINT)
                     .failed(fault)
-                    .detail("reason", Objects.requireNonNullElse(failure.getMessage(), failure.toString()))
+                    .detail("reason", reason)
                     .build());
+            failures.succeeded(RECORDING);
         } catch (RuntimeException | Error e) {
-            // The log cannot be written: whoever uses a key learns that from the use itself; here nobody is asking.
+            failures.failed(RECORDING, e);
             failing = false;
         }
     }
@@ -131,8 +144,8 @@ final class AuditWorker implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         if (!thread.isAlive()) {
-            attempt(this::work);
-            quietly(events::indexNewest);
+            attempt(CHECKPOINTS, this::work);
+            attemptIndexing(events::indexNewest);
         }
         anchoring.close();
     }

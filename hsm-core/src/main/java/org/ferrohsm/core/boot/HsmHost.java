@@ -3,13 +3,14 @@
 package org.ferrohsm.core.boot;
 
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.ferrohsm.audit.failure.RateLimit;
 import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -26,7 +27,10 @@ public final class HsmHost implements AutoCloseable {
     private final HsmConfig config;
     private final Consumer<String> log;
     private final Ceremony ceremony;
-    private final LongSupplier nanos;
+
+    /** Clients can cause as many refusals as they like. */
+    private final RateLimit refusals;
+
     private final List<Consumer<HsmRuntime>> listeners = new ArrayList<>();
 
     private volatile @Nullable HsmRuntime runtime;
@@ -35,13 +39,11 @@ public final class HsmHost implements AutoCloseable {
     private volatile @Nullable RootEntry seals;
 
     private boolean closed;
-    private long quietUntil;
 
     private HsmHost(HsmConfig config, Consumer<String> log, LongSupplier nanos) {
         this.config = config;
         this.log = log;
-        this.nanos = nanos;
-        this.quietUntil = nanos.getAsLong();
+        this.refusals = new RateLimit(1, Duration.ofSeconds(1), nanos);
         this.ceremony = new Ceremony(config.seals(), nanos);
     }
 
@@ -53,7 +55,8 @@ public final class HsmHost implements AutoCloseable {
     public static HsmHost start(HsmConfig config, Consumer<String> log, LongSupplier nanos) {
         HsmHost host = new HsmHost(config, log, nanos);
         boolean hadKey = Files.exists(config.sealKeyFile());
-        host.attempt(config.unsealer(), log).ifPresent(host::publish);
+        host.attempt(config.unsealer(), why -> log.accept(String.valueOf(why.getMessage())))
+                .ifPresent(host::publish);
         if (!hadKey && Files.exists(config.sealKeyFile())) {
             log.accept("created the seal key " + config.sealKeyFile()
                     + ": copy it to a safe place, because neither the store nor its backups open without it");
@@ -153,20 +156,13 @@ public final class HsmHost implements AutoCloseable {
                     return runtime().seals().unseal(caller, secret);
                 }
             } catch (HsmException e) {
-                logRefusal(caller.account() + " could not unseal: " + e.getMessage());
+                if (refusals.tryAcquire()) {
+                    log.accept(caller.account() + " could not unseal: " + e.getMessage());
+                }
                 throw e;
             }
         }
         return status();
-    }
-
-    /** At most one line a second, since clients can cause as many refusals as they like. */
-    private void logRefusal(String line) {
-        long now = nanos.getAsLong();
-        if (now - quietUntil >= 0) {
-            quietUntil = now + TimeUnit.SECONDS.toNanos(1);
-            log.accept(line);
-        }
     }
 
     private void recordAndPublish(HsmRuntime opened, Caller caller) {
@@ -182,13 +178,14 @@ public final class HsmHost implements AutoCloseable {
             return;
         }
         ceremony.forgetExpired();
-        attempt(config.unsealer(), reason -> {}).ifPresent(opened -> {
-            publish(opened);
-            ceremony.close();
-        });
+        attempt(config.unsealer(), why -> config.failures().failed("opening the store", why))
+                .ifPresent(opened -> {
+                    publish(opened);
+                    ceremony.close();
+                });
     }
 
-    private Optional<HsmRuntime> attempt(SealKeySource source, Consumer<String> whySealed) {
+    private Optional<HsmRuntime> attempt(SealKeySource source, Consumer<HsmException> whySealed) {
         if (seals != null && new HsmSeals(config).peek().isEmpty()) {
             // Opening it would create an empty store with a key file, and serve that.
             throw Fault.DEVICE_ERROR.because("the store has disappeared while the daemon was sealed: restore it");
@@ -202,7 +199,7 @@ public final class HsmHost implements AutoCloseable {
             return Optional.of(opened);
         } catch (HsmException e) {
             seals = Unsealer.stillSealed(e).orElseThrow(() -> e);
-            whySealed.accept(String.valueOf(e.getMessage()));
+            whySealed.accept(e);
             return Optional.empty();
         }
     }

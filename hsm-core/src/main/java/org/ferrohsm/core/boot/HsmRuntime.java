@@ -82,7 +82,7 @@ public final class HsmRuntime implements AutoCloseable {
         clientServices = new LazyClientServices(() -> parts.clientServices(this));
         protection = new ProtectionParts(this, parts.lifecycle.named(), store, clock);
         parts.continuous.start();
-        worker = parts.auditing.startWorker();
+        worker = parts.auditing.startWorker(config.failures());
     }
 
     /**

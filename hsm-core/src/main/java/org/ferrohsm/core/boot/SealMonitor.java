@@ -9,12 +9,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.ferrohsm.audit.failure.FailureLog;
 import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.admin.ServiceOperations.SealState;
 import org.ferrohsm.core.seal.provider.Expiry;
 
 /** Keeps trying to open a sealed store. Afterwards it tests the seals, so that a lost one is noticed before a restart. */
 public final class SealMonitor implements Runnable {
+    private static final String WORK = "checking the seals";
     private static final Duration WHILE_SEALED = Duration.ofSeconds(10);
     private static final Duration AFTER_FAILURE = Duration.ofMinutes(1);
     private static final Duration WHILE_HEALTHY = Duration.ofMinutes(10);
@@ -50,6 +52,7 @@ public final class SealMonitor implements Runnable {
 
     /** Tries once, and returns how long to wait. */
     Duration poll() {
+        FailureLog failures = host.config().failures();
         try {
             if (host.isSealed()) {
                 host.retry();
@@ -57,9 +60,10 @@ public final class SealMonitor implements Runnable {
             }
             report(host.check());
             reportExpiring(host.runtime().seals().states());
+            failures.succeeded(WORK);
             return failing.isEmpty() ? WHILE_HEALTHY : AFTER_FAILURE;
-        } catch (RuntimeException e) {
-            log.accept("cannot check the seals: " + e.getMessage());
+        } catch (RuntimeException | Error e) {
+            failures.failed(WORK, e);
             return AFTER_FAILURE;
         }
     }

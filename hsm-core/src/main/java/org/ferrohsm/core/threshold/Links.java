@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.ferrohsm.audit.failure.FailureLog;
 import org.ferrohsm.core.admin.CosignerOperations.AnswerCount;
 import org.ferrohsm.core.admin.CosignerOperations.MemberHealth;
 import org.ferrohsm.core.fault.Fault;
@@ -34,17 +35,24 @@ public final class Links implements AutoCloseable {
     private final Duration timeout;
     private final SecureRandom random;
     private final Map<String, Link> links = new ConcurrentHashMap<>();
-    private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "ferrohsm-cosigner");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService threads;
 
-    public Links(Supplier<Path> folder, Supplier<Proxies> proxies, Duration timeout, SecureRandom random) {
+    public Links(
+            Supplier<Path> folder,
+            Supplier<Proxies> proxies,
+            Duration timeout,
+            SecureRandom random,
+            FailureLog failures) {
         this.folder = folder;
         this.proxies = proxies;
         this.timeout = timeout;
         this.random = random;
+        this.threads = Executors.newCachedThreadPool(task -> {
+            Thread thread = new Thread(task, "ferrohsm-cosigner");
+            thread.setDaemon(true);
+            thread.setUncaughtExceptionHandler((ended, failure) -> failures.failed("asking a co-signer", failure));
+            return thread;
+        });
     }
 
     /** How long a signature may take. */

@@ -79,7 +79,7 @@ public final class Argon2id {
             argon2.generateBytes(pin, hash);
         } catch (OutOfMemoryError e) {
             throw Fault.HOST_MEMORY.because(
-                    "not enough memory: hashing a PIN takes " + cost.memoryKib() + " KiB of Java heap; raise -Xmx");
+                    "not enough memory: hashing a PIN takes " + cost.memoryKib() + " KiB of Java heap; raise -Xmx", e);
         }
     }
 

@@ -3,17 +3,18 @@
 package org.ferrohsm.bridge.handler;
 
 import java.util.Arrays;
+import java.util.function.Consumer;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.call.AttributeReading;
 import org.ferrohsm.core.call.MechanismInfo;
 import org.ferrohsm.core.call.OperationKind;
-import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.operation.Promise;
 import org.ferrohsm.core.profile.Rule;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.wire.AttributeKind;
 import org.ferrohsm.wire.WireWriter;
 import org.ferrohsm.wire.codec.AttributeWriter;
+import org.ferrohsm.wire.internal.MalformedMessageException;
 
 /** What a batch's answer brings along, so that the library can answer the next calls itself (docs/spec/wire.md, "Batches"). */
 public enum Prefetch {
@@ -50,11 +51,12 @@ public enum Prefetch {
                 return each;
             }
         }
-        throw Fault.DEVICE_ERROR.because("malformed message: there is nothing to prefetch by the number " + number);
+        throw MalformedMessageException.because("there is nothing to prefetch by the number " + number);
     }
 
     /** Writes {@code ay}, which is empty if there is nothing. The batch's calls have taken effect, so no failure may replace their answer. */
-    public void write(Library library, long session, long subject, WireWriter out) {
+    public void write(
+            Library library, long session, long subject, WireWriter out, Consumer<RuntimeException> onFailure) {
         out.octet(1);
         int block = out.beginBlock();
         try {
@@ -69,6 +71,7 @@ public enum Prefetch {
                 case APPLICATION -> application(library, out);
             }
         } catch (RuntimeException e) {
+            onFailure.accept(e);
             out.emptyBlock(block);
         }
         out.endBlock(block);

@@ -56,7 +56,7 @@ final class Connection implements Runnable, RemoteConnection.Carrier {
             return new Surroundings(
                     host,
                     new SharedApplications(host, listener),
-                    new RemoteApplications(host),
+                    new RemoteApplications(host, debug),
                     users,
                     new Handlers(),
                     debug,
@@ -109,6 +109,7 @@ final class Connection implements Runnable, RemoteConnection.Carrier {
                 relayed.get().serve(user.quota(), idleSeconds);
             }
         } catch (IOException | HsmException e) {
+            around.debug().dropped("a connection", e);
             around.log().detail("closed a connection: " + e.getMessage());
         }
     }

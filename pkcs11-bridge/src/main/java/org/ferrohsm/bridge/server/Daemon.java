@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.ferrohsm.audit.failure.BoundedFailureLog;
 import org.ferrohsm.bridge.DebugLog;
 import org.ferrohsm.bridge.limit.Users;
 import org.ferrohsm.bridge.platform.Accounts;
@@ -62,6 +63,8 @@ public final class Daemon {
 
     private final Map<String, String> environment;
     private final ServerLog log;
+    private final BoundedFailureLog failures;
+    private final DebugLog debug;
     /** The socket of a private daemon, null for any other. */
     private final @Nullable Path privateSocket;
 
@@ -80,7 +83,9 @@ public final class Daemon {
         this.privateSocket = privateSocket;
         this.start = start;
         this.libc = start == null ? LibC.load() : null;
-        this.log = new ServerLog(environment, log);
+        this.log = new ServerLog(environment, log, privateSocket == null ? Long.MAX_VALUE : ServerLog.PRIVATE_BYTES);
+        this.failures = new BoundedFailureLog(this.log, System::nanoTime);
+        this.debug = DebugLog.ofDaemon(environment, this.log::say, failures);
         this.manager = new ServiceManager(libc, environment);
     }
 
@@ -146,10 +151,24 @@ public final class Daemon {
         System.exit(code);
     }
 
+    /** Serves until it is stopped. Java itself prints no exception from here on, because it would include the message. */
     void run() throws IOException {
+        Thread.setDefaultUncaughtExceptionHandler(
+                (thread, failure) -> failures.unexpected("the thread " + thread.getName(), failure));
+        try {
+            serve();
+        } catch (HsmException e) {
+            throw debug.withErrorId("the daemon", e);
+        } catch (RuntimeException | Error e) {
+            log.say("the daemon has ended after " + failures.unexpected("the daemon", e));
+            System.exit(FAILED);
+        }
+    }
+
+    private void serve() throws IOException {
         Preload.start();
         List<String> refused = libc == null ? List.of() : new Hardening(libc).apply();
-        HsmConfig config = HsmConfig.load(environment);
+        HsmConfig config = HsmConfig.load(environment).withFailureLog(failures);
         if (privateSocket == null) {
             requireIntactJars();
         }
@@ -183,6 +202,7 @@ public final class Daemon {
             watchSeals(host);
             server.run();
         } finally {
+            failures.close();
             if (privateDaemon != null) {
                 privateDaemon.leave();
             }
@@ -193,8 +213,7 @@ public final class Daemon {
     private Connection.Surroundings surroundings(HsmHost host, ApplicationListener listener, DaemonSettings settings) {
         Users users = new Users(
                 settings, new SubordinateIds(Path.of("/etc/subuid"), new Accounts(libc))::owner, System::nanoTime);
-        return Connection.Surroundings.of(
-                host, listener, users, DebugLog.ofDaemon(environment, System.err), log, System::nanoTime);
+        return Connection.Surroundings.of(host, listener, users, debug, log, System::nanoTime);
     }
 
     /** A private daemon skips this, because a program is waiting for it. */

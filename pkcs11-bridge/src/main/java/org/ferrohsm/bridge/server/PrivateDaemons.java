@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.ferrohsm.audit.failure.UnexpectedFailure;
 import org.ferrohsm.bridge.platform.Accounts;
 import org.ferrohsm.bridge.platform.LibC;
 import org.ferrohsm.core.boot.HsmConfig;
@@ -41,6 +42,11 @@ public final class PrivateDaemons {
             return log.toString().endsWith(PrivateDaemon.LOG);
         }
 
+        /** Whether it has logged an internal error. */
+        boolean hasTraces() {
+            return words.stream().anyMatch(line -> line.startsWith(ServerLog.PREFIX + UnexpectedFailure.PREFIX));
+        }
+
         /** Another of the daemon's files. */
         Path beside(String suffix) {
             return Path.of(log.toString().replaceFirst("\\.[a-z]+$", suffix));
@@ -56,6 +62,19 @@ public final class PrivateDaemons {
     List<Log> failures(HsmConfig config) {
         return logs(config).stream()
                 .filter(log -> log.process() == 0 && !log.serves())
+                .toList();
+    }
+
+    /** Finds the logs with internal errors: those of the daemons for the store of {@code config}, running or not. */
+    List<Path> logsWithTraces(HsmConfig config) {
+        Stream<Log> kept = folders(config).stream()
+                .flatMap(folder -> files(folder).stream())
+                .filter(file -> String.valueOf(file.getFileName()).startsWith(PrivateDaemon.KEPT))
+                .flatMap(file -> parse(file).stream())
+                .filter(log -> isSame(log.store(), config));
+        return Stream.concat(logs(config).stream(), kept)
+                .filter(Log::hasTraces)
+                .map(Log::log)
                 .toList();
     }
 
@@ -123,11 +142,16 @@ public final class PrivateDaemons {
                 .toList();
     }
 
-    /** For any store, running or not. Another user's folder has none: its logs could name any of our processes. */
+    /** For any store, running or not. */
     static List<Log> in(Path folder) {
+        return files(folder).stream().flatMap(file -> read(file).stream()).toList();
+    }
+
+    /** Lists nothing in another user's folder: its logs could name any of our processes. */
+    private static List<Path> files(Path folder) {
         try (Stream<Path> files =
                 Files.isDirectory(folder) && PrivateFiles.isOwn(folder) ? Files.list(folder) : Stream.of()) {
-            return files.flatMap(file -> read(file).stream()).toList();
+            return files.toList();
         } catch (IOException e) {
             return List.of();
         }
@@ -135,9 +159,12 @@ public final class PrivateDaemons {
 
     static Optional<Log> read(Path file) {
         String name = file.toString();
-        if (!name.endsWith(PrivateDaemon.LOG) && !name.endsWith(PrivateDaemon.STARTING)) {
-            return Optional.empty();
-        }
+        return name.endsWith(PrivateDaemon.LOG) || name.endsWith(PrivateDaemon.STARTING)
+                ? parse(file)
+                : Optional.empty();
+    }
+
+    private static Optional<Log> parse(Path file) {
         // The byte that Durable.lock takes, because Windows lets nobody read locked bytes.
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
                 FileLock lock = channel.tryLock(Long.MAX_VALUE - 1, 1, false)) {

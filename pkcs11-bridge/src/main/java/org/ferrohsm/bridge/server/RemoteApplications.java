@@ -13,6 +13,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
+import org.ferrohsm.bridge.DebugLog;
 import org.ferrohsm.bridge.handler.Attachment;
 import org.ferrohsm.bridge.handler.Resumption;
 import org.ferrohsm.bridge.limit.User;
@@ -35,6 +36,7 @@ final class RemoteApplications {
     private static final int MOST_KEPT = 1024;
 
     private final HsmHost host;
+    private final DebugLog log;
     private final Map<String, RemoteApplication> known = new HashMap<>();
     private final Map<RemoteApplication, Integer> holders = new HashMap<>();
 
@@ -43,8 +45,9 @@ final class RemoteApplications {
 
     private @Nullable ScheduledThreadPoolExecutor timer;
 
-    RemoteApplications(HsmHost host) {
+    RemoteApplications(HsmHost host, DebugLog log) {
         this.host = host;
+        this.log = log;
     }
 
     /**
@@ -116,7 +119,7 @@ final class RemoteApplications {
                     && left.application.hasSessionObjectsOrOperations();
             if (keeps) {
                 kept.computeIfAbsent(left.program.id(), client -> new LinkedHashMap<>())
-                        .put(left, timer().schedule(() -> expire(left), time.toSeconds(), TimeUnit.SECONDS));
+                        .put(left, timer().schedule(() -> expireOnTimer(left), time.toSeconds(), TimeUnit.SECONDS));
             } else {
                 known.remove(left.key, left);
             }
@@ -139,6 +142,15 @@ final class RemoteApplications {
         }
         expire(oldest);
         return true;
+    }
+
+    /** Logs what fails, because the timer would drop it. */
+    private void expireOnTimer(RemoteApplication application) {
+        try {
+            expire(application);
+        } catch (RuntimeException | Error e) {
+            log.dropped("ending a network client's application", e);
+        }
     }
 
     /** Ends it, unless its program has just come back. */

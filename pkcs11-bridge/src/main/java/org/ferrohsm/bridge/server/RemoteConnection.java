@@ -91,7 +91,7 @@ final class RemoteConnection {
         Report report = new Report();
         report.set(Remote.REFUSED);
         report.node(around.host().config().node());
-        report.failed(why);
+        report.failed(around.debug().withErrorId(Call.C_Attach.name(), why));
         first.answerWith(
                 report.encode(),
                 WireWriter.answer(first.message().clear(), Call.ERROR).error(ReturnValues.of(why.fault())));

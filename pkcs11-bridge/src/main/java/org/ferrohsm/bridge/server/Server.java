@@ -4,6 +4,7 @@ package org.ferrohsm.bridge.server;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.ferrohsm.audit.failure.FailureLog;
+import org.ferrohsm.audit.failure.RateLimit;
 import org.ferrohsm.bridge.limit.User;
 import org.ferrohsm.bridge.platform.Accounts;
 import org.ferrohsm.bridge.platform.ClientStream;
@@ -25,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Accepts connections and gives each a thread. */
 final class Server {
+    private static final String ACCEPTING = "accepting connections";
     private static final long FULL_PAUSE = TimeUnit.MILLISECONDS.toNanos(100);
     /** How long running calls get to finish when the server stops. */
     private static final int GRACE_SECONDS = 20;
@@ -57,8 +61,11 @@ final class Server {
     private final AtomicBoolean callerLeft = new AtomicBoolean();
     private final Peers peers;
     private final Semaphore strangers = new Semaphore(STRANGERS);
+
+    /** Clients can cause as many refusals as they like. */
+    private final RateLimit refusals;
+
     private volatile Terms terms;
-    private long quietUntil;
 
     Server(Listener listener, Accounts accounts, DaemonSettings settings, Connection.Surroundings around) {
         this(listener, accounts, settings, around, () -> true, ClientStream::peer);
@@ -73,7 +80,7 @@ final class Server {
             BooleanSupplier open,
             Peers peers) {
         this.peers = peers;
-        this.quietUntil = around.nanoTime().getAsLong();
+        this.refusals = new RateLimit(1, Duration.ofSeconds(1), around.nanoTime());
         this.open = open;
         this.listener = listener;
         this.accounts = accounts;
@@ -128,6 +135,7 @@ final class Server {
             } catch (IOException | OutOfMemoryError e) {
                 // One client is turned away, and the others go on.
                 stream.close();
+                around.debug().dropped(ACCEPTING, e);
                 refused("a connection: " + e.getMessage());
                 LockSupport.parkNanos(FULL_PAUSE);
             }
@@ -184,11 +192,8 @@ final class Server {
                 });
     }
 
-    /** At most one line a second, since clients can cause as many refusals as they like. */
     private void refused(String what) {
-        long now = around.nanoTime().getAsLong();
-        if (now - quietUntil >= 0) {
-            quietUntil = now + TimeUnit.SECONDS.toNanos(1);
+        if (refusals.tryAcquire()) {
             around.log().say("refused " + what);
         } else {
             around.log().detail("refused " + what);
@@ -206,8 +211,6 @@ final class Server {
             threads.execute(() -> {
                 try {
                     task.run();
-                } catch (OutOfMemoryError e) {
-                    around.log().say("closed a connection for lack of memory");
                 } finally {
                     cleanup.run();
                 }
@@ -229,11 +232,14 @@ final class Server {
 
     /** Running out of descriptors is temporary: they are freed as clients leave. */
     private @Nullable ClientStream accept() {
+        FailureLog failures = around.host().config().failures();
         while (true) {
             try {
-                return listener.accept();
+                ClientStream accepted = listener.accept();
+                failures.succeeded(ACCEPTING);
+                return accepted;
             } catch (IOException | OutOfMemoryError e) {
-                around.log().say(String.valueOf(e.getMessage()));
+                failures.failed(ACCEPTING, e);
                 LockSupport.parkNanos(FULL_PAUSE);
             }
         }

@@ -3,22 +3,43 @@
 package org.ferrohsm.bridge.server;
 
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import org.ferrohsm.audit.failure.BoundedFailureLog;
 import org.ferrohsm.core.text.Printable;
 
 /** The daemon's log, on standard error. */
-final class ServerLog {
+final class ServerLog implements BoundedFailureLog.Output {
+    static final String PREFIX = "ferrohsm: ";
+
+    /** Nothing rotates the file of a private daemon. It has this much room for messages, and as much again for traces. */
+    static final long PRIVATE_BYTES = 512 << 10;
+
     private final PrintStream stream;
     private final boolean detailed;
+    private final AtomicLong roomForMessages;
+    private final AtomicLong roomForTraces;
+    private volatile boolean hasTraces;
 
     ServerLog(Map<String, String> environment, PrintStream stream) {
+        this(environment, stream, Long.MAX_VALUE);
+    }
+
+    /** Writes at most {@code bytes} of messages, and as many of traces. */
+    ServerLog(Map<String, String> environment, PrintStream stream, long bytes) {
         this.stream = stream;
         this.detailed = !environment.getOrDefault("FERROHSM_DEBUG", "").isEmpty();
+        this.roomForMessages = new AtomicLong(bytes);
+        this.roomForTraces = new AtomicLong(bytes);
     }
 
     /** For whoever runs the daemon. */
-    void say(String text) {
-        stream.println("ferrohsm: " + Printable.line(text));
+    @Override
+    public void say(String text) {
+        write(format(text), roomForMessages, "messages");
     }
 
     /** Logs only with FERROHSM_DEBUG, for events that clients can trigger at will. */
@@ -26,5 +47,31 @@ final class ServerLog {
         if (detailed) {
             say(text);
         }
+    }
+
+    @Override
+    public boolean trace(List<String> lines) {
+        hasTraces = true;
+        return write(lines.stream().map(ServerLog::format).collect(Collectors.joining()), roomForTraces, "traces");
+    }
+
+    /** Whether there has been an internal error. */
+    boolean hasTraces() {
+        return hasTraces;
+    }
+
+    private boolean write(String text, AtomicLong room, String kind) {
+        int size = text.getBytes(StandardCharsets.UTF_8).length;
+        long left = room.getAndAdd(-size);
+        if (left >= size) {
+            stream.print(text);
+        } else if (left >= 0) {
+            stream.print(format("this log has no room for more " + kind + ": run `ferrohsm daemon --stop`"));
+        }
+        return left >= size;
+    }
+
+    private static String format(String text) {
+        return PREFIX + Printable.line(text) + System.lineSeparator();
     }
 }

@@ -58,6 +58,8 @@ final class StatusReport {
                     .forEach(failure ->
                             lines.add(failure(failure, Machine.clock().instant())));
         }
+        daemons.logsWithTraces(config)
+                .forEach(log -> lines.add("A private daemon has logged internal errors in " + log));
         return lines;
     }
 

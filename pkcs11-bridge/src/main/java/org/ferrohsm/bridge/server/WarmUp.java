@@ -65,6 +65,7 @@ final class WarmUp {
                 rehearse();
             }
         } catch (HsmException e) {
+            around.debug().dropped("the warm-up", e);
             around.log().detail("skipped the warm-up: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

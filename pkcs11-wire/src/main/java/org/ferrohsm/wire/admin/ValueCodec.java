@@ -18,6 +18,7 @@ import org.ferrohsm.wire.WireReader;
 import org.ferrohsm.wire.WireWriter;
 import org.ferrohsm.wire.codec.TemplateReader;
 import org.ferrohsm.wire.codec.TemplateWriter;
+import org.ferrohsm.wire.internal.MalformedMessageException;
 
 /**
  * Reads and writes arguments and results. Their types come from the operation's signature, and a message only picks among the records
@@ -142,7 +143,7 @@ final class ValueCodec {
                 return constant;
             }
         }
-        throw Fault.DEVICE_ERROR.because("malformed message: unknown " + type.getSimpleName());
+        throw MalformedMessageException.because("unknown " + type.getSimpleName());
     }
 
     private static Class<?> variant(Class<?> sealed, String name) {
@@ -151,7 +152,7 @@ final class ValueCodec {
                 return variant;
             }
         }
-        throw Fault.DEVICE_ERROR.because("malformed message: unknown " + sealed.getSimpleName());
+        throw MalformedMessageException.because("unknown " + sealed.getSimpleName());
     }
 
     private static void writeRecord(Record value, WireWriter out) {

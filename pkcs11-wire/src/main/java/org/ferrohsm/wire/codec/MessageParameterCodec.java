@@ -12,6 +12,7 @@ import org.ferrohsm.core.mechanism.parameter.NoParameters;
 import org.ferrohsm.core.mechanism.parameter.RawParameters;
 import org.ferrohsm.wire.WireReader;
 import org.ferrohsm.wire.WireWriter;
+import org.ferrohsm.wire.internal.MalformedMessageException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes {@code m} and {@code N} (docs/spec/wire.md, "Parameters of messages"). */
@@ -30,7 +31,7 @@ public final class MessageParameterCodec {
             case NONE -> NoParameters.INSTANCE;
             case BYTES -> new RawParameters(in.blockOrEmpty());
             case MESSAGE -> message(in);
-            default -> throw Fault.DEVICE_ERROR.because("malformed message: unknown parameter form " + form);
+            default -> throw MalformedMessageException.because("unknown parameter form " + form);
         };
     }
 

@@ -10,6 +10,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.wire.AttributeKind;
 import org.ferrohsm.wire.WireReader;
+import org.ferrohsm.wire.internal.MalformedMessageException;
 
 /** Reads {@code aA} (docs/spec/wire.md, "Attributes"). */
 public final class TemplateReader {
@@ -45,7 +46,7 @@ public final class TemplateReader {
         Template.Builder shown = Template.builder();
         for (int i = 0; i < wanted.length; i++) {
             if (count != wanted.length || in.type() != wanted[i]) {
-                throw Fault.DEVICE_ERROR.because("malformed message: attributes that were not asked for");
+                throw MalformedMessageException.because("attributes that were not asked for");
             }
             if (in.flag()) {
                 shown.put(wanted[i], value(wanted[i], in, 0));

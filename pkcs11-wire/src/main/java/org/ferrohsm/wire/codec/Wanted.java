@@ -7,6 +7,7 @@ import java.util.List;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.wire.AttributeKind;
 import org.ferrohsm.wire.WireReader;
+import org.ferrohsm.wire.internal.MalformedMessageException;
 
 /**
  * One attribute of {@code fA}: what C_GetAttributeValue is asked for (docs/spec/wire.md, "C_GetAttributeValue").
@@ -42,8 +43,7 @@ public record Wanted(long type, long room, List<Wanted> nested) {
     private static List<Wanted> pointees(long room, WireReader in, int depth) {
         int count = in.count(SIZE);
         if (count != room / TemplateReader.ATTRIBUTE_SIZE) {
-            throw Fault.DEVICE_ERROR.because(
-                    "malformed message: " + count + " attributes do not fit in " + room + " bytes");
+            throw MalformedMessageException.because(count + " attributes do not fit in " + room + " bytes");
         }
         return list(count, in, depth + 1);
     }

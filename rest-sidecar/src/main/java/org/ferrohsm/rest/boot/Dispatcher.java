@@ -7,6 +7,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.ferrohsm.rest.http.Exchange;
+import org.ferrohsm.rest.http.InternalErrors;
 import org.ferrohsm.rest.http.Problem;
 import org.ferrohsm.rest.http.Reply;
 import org.ferrohsm.rest.http.Router;
@@ -38,8 +39,8 @@ record Dispatcher(
             reply = route.isPublic()
                     ? route.handler().apply(exchange)
                     : unsaved.addTo(authenticator.authenticated(exchange, traced(route)), route);
-        } catch (RuntimeException e) {
-            reply = failed(exchange, e);
+        } catch (RuntimeException | Error e) {
+            reply = failed(exchange, InternalErrors.withId(e));
         }
         metrics.answered(route, reply.status(), nanos.getAsLong() - began);
         return reply;

@@ -21,6 +21,7 @@ import org.ferrohsm.core.config.IneffectiveSetting;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.platform.Feature;
 import org.ferrohsm.platform.Host;
+import org.ferrohsm.rest.http.InternalErrors;
 import org.ferrohsm.rest.watch.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -89,6 +90,8 @@ public final class Main {
     }
 
     private int run() throws InterruptedException {
+        Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> log.say("the thread " + thread.getName()
+                + " has ended: " + InternalErrors.withId(failure).getMessage()));
         CompletableFuture<Boolean> stopped = new CompletableFuture<>();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             stopping.countDown();

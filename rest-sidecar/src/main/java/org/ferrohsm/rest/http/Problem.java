@@ -145,7 +145,8 @@ public final class Problem extends RuntimeException {
                 new Problem(
                         503,
                         "store-unavailable",
-                        "the store, an audit anchor or a limit of the daemon prevents this: the service's log has the reason");
+                        "the store, an audit anchor or a limit of the daemon prevents this: the service's log has the reason"
+                                + InternalErrors.idIn(detail));
             case GENERAL_ERROR,
                     NO_EVENT,
                     OPERATION_NOT_INITIALIZED,
@@ -164,7 +165,10 @@ public final class Problem extends RuntimeException {
                     OPERATION_CANCEL_FAILED,
                     PENDING ->
                 new Problem(
-                        500, "internal-error", "this is a bug in FerroHSM: please report it with the service's log");
+                        500,
+                        "internal-error",
+                        "this is a bug in FerroHSM: please report it with the service's log"
+                                + InternalErrors.idIn(detail));
         };
     }
 

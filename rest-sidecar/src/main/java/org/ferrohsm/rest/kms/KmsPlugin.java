@@ -21,6 +21,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.text.BearerToken;
 import org.ferrohsm.core.text.SmallText;
 import org.ferrohsm.rest.http.Exchange;
+import org.ferrohsm.rest.http.InternalErrors;
 import org.ferrohsm.rest.http.Problem;
 import org.ferrohsm.rest.http.Reply;
 import org.ferrohsm.rest.watch.Log;
@@ -51,9 +52,10 @@ public record KmsPlugin(ServiceOperations service, ClientKeyOperations keys, Str
         try {
             return Reply.of("application/grpc", invoke(call.path(), call.body()))
                     .trailers(Map.of("grpc-status", "0"));
-        } catch (RuntimeException e) {
-            Problem problem = Problem.of(e);
-            log.failed(UUID.randomUUID(), e);
+        } catch (RuntimeException | Error e) {
+            RuntimeException failure = InternalErrors.withId(e);
+            Problem problem = Problem.of(failure);
+            log.failed(UUID.randomUUID(), failure);
             return Reply.of("application/grpc", new byte[0])
                     .header("grpc-status", CODES.getOrDefault(problem.status(), INTERNAL))
                     .header("grpc-message", problem.detail().replaceAll("[^ -~]|%", "?"));
