@@ -22,6 +22,9 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
 import org.ferrohsm.store.api.TokenStore;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * Copies every row of a store to an empty one, and retires the original. If both stayed in use, an approval could be spent in each,
@@ -29,18 +32,18 @@ import org.ferrohsm.store.api.TokenStore;
  */
 public final class StoreCopy {
     /** In a retired store: where it went. */
-    private static final String MOVED_TO = "moved.to";
+    private static final StoreEntry<String> MOVED_TO = moved("to");
 
     /** In a retired store: no copy of it has been usable yet. Without this entry, one may have been. */
-    private static final String UNFINISHED = "moved.unfinished";
+    private static final StoreEntry<String> UNFINISHED = moved("unfinished");
 
     /** In a copy that must not open yet: where it came from. */
-    private static final String PENDING_FROM = "moved.from";
+    private static final StoreEntry<String> PENDING_FROM = moved("from");
 
     /** Nothing can be recorded without this entry, so renaming it also stops programs that know nothing of retirement. */
-    private static final String HEAD = "audit.head";
+    private static final String HEAD = EntryKind.LOG_HEAD.entryName();
 
-    private static final String RETIRED_HEAD = "moved.head";
+    private static final String RETIRED_HEAD = EntryKind.MOVED_HEAD.entryName();
     private static final int PAGE = 500;
     private static final int PAGE_BYTES = 4 << 20;
 
@@ -51,12 +54,12 @@ public final class StoreCopy {
 
     /** Where a retired store was copied to. */
     public static Optional<String> movedTo(StoreReader tx) {
-        return text(tx, MOVED_TO);
+        return MOVED_TO.get(tx);
     }
 
     /** Where a copy came from, if it was interrupted before it could be put into use. */
     public static Optional<String> pendingFrom(StoreReader tx) {
-        return text(tx, PENDING_FROM);
+        return PENDING_FROM.get(tx);
     }
 
     /**
@@ -81,12 +84,12 @@ public final class StoreCopy {
             if (!force) {
                 requireOnlyCopy(tx, source, movedTo(tx).equals(Optional.of(target.location())));
             }
-            tx.putEntry(Scopes.STORE, MOVED_TO, location(target));
-            tx.removeEntry(Scopes.STORE, UNFINISHED);
+            MOVED_TO.put(tx, target.location());
+            UNFINISHED.remove(tx);
             return true;
         });
         target.write(tx -> {
-            tx.removeEntry(Scopes.STORE, PENDING_FROM);
+            PENDING_FROM.remove(tx);
             return rename(tx, RETIRED_HEAD, HEAD);
         });
         return copied;
@@ -106,7 +109,7 @@ public final class StoreCopy {
             throw new IllegalArgumentException("The store " + source.location() + " is an unfinished copy of "
                     + pendingFrom(tx).orElseThrow() + "; repeat that copy, or add --force if the original is lost");
         }
-        if (moved.isPresent() && tx.entry(Scopes.STORE, UNFINISHED).isEmpty() && !resumes) {
+        if (moved.isPresent() && !UNFINISHED.exists(tx) && !resumes) {
             throw new IllegalArgumentException("The store was already copied to " + moved.get()
                     + ", and lacks every change since: keys that were destroyed there would come back."
                     + " If that copy is lost, restore a backup; add --force only if it has never been used");
@@ -124,7 +127,7 @@ public final class StoreCopy {
             return source.read(from -> target.write(to -> {
                 requireEmpty(to, target);
                 Contents copied = walk(from, Optional.of(to));
-                to.putEntry(Scopes.STORE, PENDING_FROM, location(source));
+                PENDING_FROM.put(to, source.location());
                 rename(to, HEAD, RETIRED_HEAD);
                 if (!copied.equals(contents(to))) {
                     throw new StoreException(
@@ -167,23 +170,19 @@ public final class StoreCopy {
         if (movedTo(tx).isPresent()) {
             throw new IllegalArgumentException("Another command is copying the store " + source.location());
         }
-        tx.putEntry(Scopes.STORE, MOVED_TO, location(target));
-        tx.putEntry(Scopes.STORE, UNFINISHED, new byte[0]);
+        MOVED_TO.put(tx, target.location());
+        UNFINISHED.put(tx, "");
         return rename(tx, HEAD, RETIRED_HEAD);
     }
 
     private static boolean reinstate(StoreWriter tx) {
-        tx.removeEntry(Scopes.STORE, MOVED_TO);
-        tx.removeEntry(Scopes.STORE, UNFINISHED);
+        MOVED_TO.remove(tx);
+        UNFINISHED.remove(tx);
         return pendingFrom(tx).isPresent() || rename(tx, RETIRED_HEAD, HEAD);
     }
 
-    private static Optional<String> text(StoreReader tx, String name) {
-        return tx.entry(Scopes.STORE, name).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
-    }
-
-    private static byte[] location(TokenStore store) {
-        return store.location().getBytes(StandardCharsets.UTF_8);
+    private static StoreEntry<String> moved(String what) {
+        return EntryKind.MOVED.inStore(what).as(EntryCodec.TEXT);
     }
 
     private static boolean rename(StoreWriter tx, String from, String to) {
@@ -226,7 +225,7 @@ public final class StoreCopy {
             NavigableMap<String, String> storedAs = new TreeMap<>();
             from.entryNames(scope).forEach(name -> storedAs.put(name, name));
             if (scope.equals(Scopes.STORE)) {
-                List.of(MOVED_TO, UNFINISHED, PENDING_FROM).forEach(storedAs::remove);
+                List.of(MOVED_TO, UNFINISHED, PENDING_FROM).forEach(mark -> storedAs.remove(mark.name()));
                 if (storedAs.remove(RETIRED_HEAD) != null) {
                     storedAs.put(HEAD, RETIRED_HEAD);
                 }

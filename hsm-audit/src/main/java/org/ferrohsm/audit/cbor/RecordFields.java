@@ -3,9 +3,15 @@
 package org.ferrohsm.audit.cbor;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.EntryKind;
 import org.jspecify.annotations.Nullable;
 
 /** The numbered fields of a record, head or row: put one by one, or taken one by one until none is left. */
@@ -38,6 +44,21 @@ public final class RecordFields {
         return of(dictionary);
     }
 
+    /** A codec for entries that hold such fields. A malformed entry is DEVICE_ERROR with the message {@code malformed}. */
+    public static <T> EntryCodec<T> codec(
+            Function<T, RecordFields> encoder, Function<RecordFields, T> decoder, String malformed) {
+        return new EntryCodec<>(
+                EntryKind.Encoding.CBOR, value -> encoder.apply(value).encode(), bytes -> {
+                    try {
+                        return Optional.of(decoder.apply(parseSealed(bytes)));
+                    } catch (CborException | IllegalArgumentException e) {
+                        throw Fault.DEVICE_ERROR.because(malformed, e);
+                    } finally {
+                        Arrays.fill(bytes, (byte) 0);
+                    }
+                });
+    }
+
     /** The fields of a map inside another. */
     public static RecordFields of(CborValue.Dictionary dictionary) {
         return new RecordFields(new TreeMap<>(dictionary.entries()));
@@ -46,6 +67,10 @@ public final class RecordFields {
     /** What is left of the fields. */
     public CborValue.Dictionary dictionary() {
         return new CborValue.Dictionary(fields);
+    }
+
+    public byte[] encode() {
+        return CborWriter.encode(dictionary());
     }
 
     public void put(int field, long value) {

@@ -5,11 +5,14 @@ package org.ferrohsm.audit.cbor;
 import java.util.List;
 import java.util.function.Function;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.store.entry.EntryCodec;
 import org.jspecify.annotations.Nullable;
 
 /** Lists and versions in the rows of clients, issuers and waiting calls. */
 public final class RowFields {
     private static final long FORMAT = 1;
+
+    private static final String UNKNOWN = "a newer release has written this token's service data: upgrade";
 
     private RowFields() {}
 
@@ -33,17 +36,26 @@ public final class RowFields {
     /** The same for a row whose format has versions up to {@code newest}. */
     public static <T> T decode(byte[] row, long newest, Function<RecordFields, T> decoder) {
         try {
-            RecordFields fields = RecordFields.parseSealed(row);
-            long format = fields.number(1);
-            if (format < FORMAT || format > newest) {
-                throw new CborException("unsupported format version");
-            }
-            T value = decoder.apply(fields);
-            fields.requireNoMore();
-            return value;
+            return checked(RecordFields.parseSealed(row), newest, decoder);
         } catch (CborException | IllegalArgumentException e) {
-            throw Fault.DEVICE_ERROR.because("a newer release has written this token's service data: upgrade", e);
+            throw Fault.DEVICE_ERROR.because(UNKNOWN, e);
         }
+    }
+
+    /** A codec for entries that hold such a row, in a version up to {@code newest}. */
+    public static <T> EntryCodec<T> codec(
+            long newest, Function<T, RecordFields> encoder, Function<RecordFields, T> decoder) {
+        return RecordFields.codec(encoder, fields -> checked(fields, newest, decoder), UNKNOWN);
+    }
+
+    private static <T> T checked(RecordFields fields, long newest, Function<RecordFields, T> decoder) {
+        long format = fields.number(1);
+        if (format < FORMAT || format > newest) {
+            throw new CborException("unsupported format version");
+        }
+        T value = decoder.apply(fields);
+        fields.requireNoMore();
+        return value;
     }
 
     /** The words of a text that {@code String.join(" ", words)} made. */

@@ -2,21 +2,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.audit.log;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.cbor.RecordFields;
-import org.ferrohsm.audit.tlog.NoteException;
 import org.ferrohsm.audit.tlog.SignedNote;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,15 +27,15 @@ final class AnchorCheck {
 
     private final String anchor;
     private final AnchoredTree tree;
-    private final String contradictionEntry;
-    private final SealedEntry comparedEntry;
+    private final StoreEntry<SignedNote> contradictionEntry;
+    private final StoreEntry<RecordFields> comparedEntry;
     private volatile @Nullable String savedAndCompared;
 
     AnchorCheck(String anchor, AnchoredTree tree) {
         this.anchor = anchor;
         this.tree = tree;
-        this.contradictionEntry = "audit.anchor." + anchor + ".contradiction";
-        this.comparedEntry = new SealedEntry("audit.anchor." + anchor + ".compared");
+        this.contradictionEntry = EntryKind.ANCHOR_CONTRADICTION.inStore(anchor).as(AnchorSpool.NOTE);
+        this.comparedEntry = LogSealer.withFields(EntryKind.ANCHOR_COMPARED.inStore(anchor));
     }
 
     /** Returns the size of the largest genuine checkpoint that matches the log, 0 if there is none. */
@@ -50,8 +48,7 @@ final class AnchorCheck {
         tree.log().stop(found.sentence(anchor));
         try {
             tree.store().write(tx -> {
-                tx.putEntry(
-                        Scopes.STORE, contradictionEntry, found.note().format().getBytes(UTF_8));
+                contradictionEntry.put(tx, found.note());
                 return true;
             });
         } catch (StoreException e) {
@@ -62,7 +59,7 @@ final class AnchorCheck {
 
     /** Stops this process too if another has saved a contradiction. */
     void followOthers() {
-        Optional<SignedNote> saved = tree.store().read(this::saved);
+        Optional<SignedNote> saved = tree.store().read(contradictionEntry::get);
         if (saved.isPresent() && !saved.get().format().equals(savedAndCompared)) {
             tree.compare(List.of(saved.get()))
                     .contradiction()
@@ -86,7 +83,7 @@ final class AnchorCheck {
                 .orElse(0);
         List<SignedNote> notes = Stream.concat(
                         recent.stream().filter(note -> note.claimedSize(origin) >= newest),
-                        tree.store().read(this::saved).stream())
+                        tree.store().read(contradictionEntry::get).stream())
                 .toList();
         Optional<Contradiction> found = tree.compare(notes).contradiction();
         if (found.isEmpty() && !recent.isEmpty() && tree.keys().isEmpty()) {
@@ -101,20 +98,11 @@ final class AnchorCheck {
         }
     }
 
-    private Optional<SignedNote> saved(StoreReader tx) {
-        try {
-            Optional<byte[]> text = tx.entry(Scopes.STORE, contradictionEntry);
-            return text.isEmpty() ? Optional.empty() : Optional.of(SignedNote.parse(new String(text.get(), UTF_8)));
-        } catch (NoteException e) {
-            return Optional.empty();
-        }
-    }
-
     /** Empty if there has been none, or its entry is not genuine. */
     Optional<Compared> compared(StoreReader tx) {
         try {
             return comparedEntry
-                    .load(tx, tree.log().head(tx).log(), tree.settings().key())
+                    .get(tx, tree.settings().sealer(tree.log().head(tx).log()))
                     .map(fields -> new Compared(Instant.ofEpochMilli(fields.number(2)), fields.number(3)));
         } catch (HsmException e) {
             return Optional.empty();
@@ -127,10 +115,10 @@ final class AnchorCheck {
         fields.put(1, 1);
         fields.put(2, settings.clock().millis());
         fields.put(3, size);
-        comparedEntry.save(tx, tree.log().head(tx).log(), fields, settings.key(), settings.random());
+        comparedEntry.put(tx, settings.sealer(tree.log().head(tx).log()), fields);
     }
 
     void forgetCompared(StoreWriter tx) {
-        tx.removeEntry(Scopes.STORE, comparedEntry.name());
+        comparedEntry.remove(tx);
     }
 }

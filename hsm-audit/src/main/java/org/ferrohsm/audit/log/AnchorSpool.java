@@ -2,29 +2,36 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.audit.log;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.ferrohsm.audit.cbor.CborException;
-import org.ferrohsm.audit.cbor.CborWriter;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.tlog.Frontier;
 import org.ferrohsm.audit.tlog.NoteException;
 import org.ferrohsm.audit.tlog.SignedNote;
-import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * The checkpoints that one anchor has not kept yet, in the store and so across restarts. It holds no more than it may: where
  * work goes on without the anchor the oldest make room, each later one still covering their records.
  */
 final class AnchorSpool {
+    /** A checkpoint as an entry has it. A damaged one counts as missing. */
+    static final EntryCodec<SignedNote> NOTE = EntryCodec.TEXT.map(SignedNote::format, text -> {
+        try {
+            return Optional.of(SignedNote.parse(text));
+        } catch (NoteException e) {
+            return Optional.empty();
+        }
+    });
+
     private final String name;
     private final int capacity;
+    private final StoreEntry<State> stored;
+    private final StoreEntry<Long> lastTry;
 
     /**
      * What is known of an anchor.
@@ -41,11 +48,36 @@ final class AnchorSpool {
         long pending() {
             return next - first;
         }
+
+        private RecordFields fields() {
+            RecordFields fields = new RecordFields();
+            fields.put(1, first);
+            fields.put(2, next);
+            fields.put(3, dropped);
+            fields.put(4, kept.size());
+            fields.put(5, kept.encoded());
+            fields.put(6, awaySince);
+            return fields;
+        }
+
+        private static State of(RecordFields fields) {
+            return new State(
+                    fields.number(1),
+                    fields.number(2),
+                    fields.number(3),
+                    new Frontier(fields.number(4), fields.anyBytes(5)),
+                    fields.number(6));
+        }
     }
 
     AnchorSpool(String name, int capacity) {
         this.name = name;
         this.capacity = capacity;
+        this.stored = EntryKind.ANCHOR_STATE
+                .inStore(name)
+                .as(RecordFields.codec(
+                        State::fields, State::of, "the stored status of anchor " + name + " is damaged"));
+        this.lastTry = EntryKind.ANCHOR_TRIED.inStore(name).as(EntryCodec.NUMBER);
     }
 
     String name() {
@@ -53,21 +85,7 @@ final class AnchorSpool {
     }
 
     State state(StoreReader tx) {
-        return tx.entry(Scopes.STORE, entry())
-                .map(bytes -> {
-                    try {
-                        RecordFields fields = RecordFields.parse(bytes);
-                        return new State(
-                                fields.number(1),
-                                fields.number(2),
-                                fields.number(3),
-                                new Frontier(fields.number(4), fields.anyBytes(5)),
-                                fields.number(6));
-                    } catch (CborException | IllegalArgumentException e) {
-                        throw Fault.DEVICE_ERROR.because("the stored status of anchor " + name + " is damaged", e);
-                    }
-                })
-                .orElse(State.NEW);
+        return stored.get(tx).orElse(State.NEW);
     }
 
     boolean isFull(StoreReader tx) {
@@ -80,8 +98,8 @@ final class AnchorSpool {
             drop(tx, state(tx).first());
         }
         State state = state(tx);
-        tx.putEntry(Scopes.STORE, entry(state.next()), note.format().getBytes(UTF_8));
-        save(tx, new State(state.first(), state.next() + 1, state.dropped(), state.kept(), state.awaySince()));
+        pending(state.next()).put(tx, note);
+        stored.put(tx, new State(state.first(), state.next() + 1, state.dropped(), state.kept(), state.awaySince()));
     }
 
     /** Gives up checkpoint {@code number}; returns false if it is no longer the oldest. */
@@ -90,19 +108,14 @@ final class AnchorSpool {
         if (state.first() != number) {
             return false;
         }
-        tx.removeEntry(Scopes.STORE, entry(number));
-        save(tx, new State(number + 1, state.next(), state.dropped() + 1, state.kept(), state.awaySince()));
+        pending(number).remove(tx);
+        stored.put(tx, new State(number + 1, state.next(), state.dropped() + 1, state.kept(), state.awaySince()));
         return true;
     }
 
     /** Checkpoint {@code number}; empty if it is gone or damaged. */
     Optional<SignedNote> note(StoreReader tx, long number) {
-        try {
-            return Optional.of(SignedNote.parse(
-                    new String(tx.entry(Scopes.STORE, entry(number)).orElse(new byte[0]), UTF_8)));
-        } catch (NoteException e) {
-            return Optional.empty();
-        }
+        return pending(number).get(tx);
     }
 
     /** The oldest checkpoint that is not {@code stale}, or else the newest. Later ones are taken to be no staler. */
@@ -121,16 +134,11 @@ final class AnchorSpool {
 
     /** When a delivery last failed or was abandoned, in any process; empty if one has succeeded since. */
     Optional<Long> lastTry(StoreReader tx) {
-        return tx.entry(Scopes.STORE, triedEntry())
-                .filter(value -> value.length == Long.BYTES)
-                .map(value -> ByteBuffer.wrap(value).getLong());
+        return lastTry.get(tx);
     }
 
     void tried(StoreWriter tx, long nowMillis) {
-        tx.putEntry(
-                Scopes.STORE,
-                triedEntry(),
-                ByteBuffer.allocate(Long.BYTES).putLong(nowMillis).array());
+        lastTry.put(tx, nowMillis);
     }
 
     /** The anchor has checkpoint {@code number}, whose tree is {@code kept}, and needs no earlier one. */
@@ -138,17 +146,18 @@ final class AnchorSpool {
         State state = state(tx);
         long first = Math.max(state.first(), number + 1);
         for (long each = state.first(); each <= number; each++) {
-            tx.removeEntry(Scopes.STORE, entry(each));
+            pending(each).remove(tx);
         }
-        tx.removeEntry(Scopes.STORE, triedEntry());
+        lastTry.remove(tx);
         Frontier newest = state.kept().size() > kept.size() ? state.kept() : kept;
-        save(tx, new State(first, state.next(), state.dropped() + Math.max(0, number - state.first()), newest, 0));
+        stored.put(
+                tx, new State(first, state.next(), state.dropped() + Math.max(0, number - state.first()), newest, 0));
     }
 
     /** The anchor has none of the checkpoints that it kept. */
     void lost(StoreWriter tx) {
         State state = state(tx);
-        save(tx, new State(state.first(), state.next(), state.dropped(), new Frontier(), state.awaySince()));
+        stored.put(tx, new State(state.first(), state.next(), state.dropped(), new Frontier(), state.awaySince()));
     }
 
     /** The anchor could not be reached; true if it could before. */
@@ -158,30 +167,11 @@ final class AnchorSpool {
         if (state.awaySince() != 0) {
             return false;
         }
-        save(tx, new State(state.first(), state.next(), state.dropped(), state.kept(), nowMillis));
+        stored.put(tx, new State(state.first(), state.next(), state.dropped(), state.kept(), nowMillis));
         return true;
     }
 
-    private void save(StoreWriter tx, State state) {
-        RecordFields fields = new RecordFields();
-        fields.put(1, state.first());
-        fields.put(2, state.next());
-        fields.put(3, state.dropped());
-        fields.put(4, state.kept().size());
-        fields.put(5, state.kept().encoded());
-        fields.put(6, state.awaySince());
-        tx.putEntry(Scopes.STORE, entry(), CborWriter.encode(fields.dictionary()));
-    }
-
-    private String triedEntry() {
-        return entry() + ".tried";
-    }
-
-    private String entry() {
-        return "audit.anchor." + name;
-    }
-
-    private String entry(long number) {
-        return entry() + "." + number;
+    private StoreEntry<SignedNote> pending(long number) {
+        return EntryKind.ANCHOR_PENDING.inStore(name, number).as(NOTE);
     }
 }

@@ -35,7 +35,8 @@ record AnchoredTree(TokenStore store, AuditLog log, AuditSettings settings, Engi
 
     /** Empty before the first checkpoint. */
     List<NoteKey> keys() {
-        return store.read(tx -> CheckpointKeys.load(tx, log.head(tx).log(), settings.key(), engines))
+        return store.read(tx ->
+                        CheckpointKeys.load(tx, settings.sealer(log.head(tx).log()), engines))
                 .map(CheckpointKeys::publicKeys)
                 .orElseGet(List::of);
     }
@@ -83,7 +84,7 @@ record AnchoredTree(TokenStore store, AuditLog log, AuditSettings settings, Engi
 
     /** Whether the log has had keys for checkpoints. Only a young log has not, so there is little to read. */
     boolean hasHadKeys() {
-        if (store.read(tx -> TreeState.load(tx, log.head(tx).log(), settings.key()))
+        if (store.read(tx -> TreeState.load(tx, settings.sealer(log.head(tx).log())))
                         .size()
                 > 0) {
             return true;
@@ -124,7 +125,8 @@ record AnchoredTree(TokenStore store, AuditLog log, AuditSettings settings, Engi
         Checkpoint end = new Checkpoint(origin(), roots.first(), archived.get().root());
         // The time of the checkpoint that it repeats.
         long seconds = start.orElseThrow().wallMillis() / 1000;
-        return store.read(tx -> CheckpointKeys.load(tx, log.head(tx).log(), settings.key(), engines))
+        return store.read(tx ->
+                        CheckpointKeys.load(tx, settings.sealer(log.head(tx).log()), engines))
                 .map(keys -> new SigningBoundary(end, keys, seconds));
     }
 

@@ -7,6 +7,11 @@ import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.audit.cbor.CborWriter;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.tlog.TreeHash;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * Where the log ends: kept beside it so that a log without its last records is noticed.
@@ -17,8 +22,8 @@ import org.ferrohsm.audit.tlog.TreeHash;
  * @param mac by the key of the epoch that record {@code count} will belong to
  */
 public record AuditHead(UUID log, long count, byte[] last, byte[] mac) {
-    /** Its name among the store's own entries. */
-    static final String ENTRY = "audit.head";
+    public static final StoreEntry<AuditHead> ENTRY =
+            EntryKind.LOG_HEAD.inStore().as(EntryCodec.cbor(AuditHead::encode, AuditHead::parse));
 
     private static final int VERSION = 1;
 
@@ -30,6 +35,15 @@ public record AuditHead(UUID log, long count, byte[] last, byte[] mac) {
         fields.put(4, last);
         fields.put(5, mac);
         return CborWriter.encode(fields.dictionary());
+    }
+
+    /** The head that a store has, with its MAC unchecked. DEVICE_ERROR if it has none. */
+    public static AuditHead claimedBy(StoreReader tx) {
+        try {
+            return parse(ENTRY.stored(tx).orElse(new byte[0]));
+        } catch (CborException e) {
+            throw Fault.DEVICE_ERROR.because("the audit log's head is missing or damaged", e);
+        }
     }
 
     /** Reads a head back; {@link CborException} if it is none. */

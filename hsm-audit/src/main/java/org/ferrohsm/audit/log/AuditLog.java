@@ -17,7 +17,6 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.store.api.AuditRow;
-import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreConflictException;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreReader;
@@ -89,7 +88,7 @@ public final class AuditLog implements AutoCloseable {
     private static AuditLog open(TokenStore store, AuditSettings settings, long epochLength, LongestHead longest) {
         AuditLog log = new AuditLog(store, settings, epochLength, longest);
         try {
-            if (store.read(tx -> tx.entry(Scopes.STORE, AuditHead.ENTRY)).isEmpty()) {
+            if (!store.read(AuditHead.ENTRY::exists)) {
                 log.create();
             }
         } catch (StoreException e) {
@@ -238,7 +237,7 @@ public final class AuditLog implements AutoCloseable {
     }
 
     LogSummary savedSummary(StoreReader tx) {
-        return LogSummary.load(tx, head(tx).log(), settings.key());
+        return LogSummary.load(tx, settings.sealer(head(tx).log()));
     }
 
     private VerificationKey withState(StoreReader tx) {
@@ -308,8 +307,8 @@ public final class AuditLog implements AutoCloseable {
         if (closed) {
             throw Fault.CRYPTOKI_NOT_INITIALIZED.because("the audit log is closed");
         }
-        byte[] head = tx.entry(Scopes.STORE, AuditHead.ENTRY)
-                .orElseThrow(() -> guard.refuseStore("the audit log's head is missing"));
+        byte[] head =
+                AuditHead.ENTRY.stored(tx).orElseThrow(() -> guard.refuseStore("the audit log's head is missing"));
         ChainState known = cached;
         if (known == null || !known.isCurrent(head)) {
             forget();
@@ -339,7 +338,7 @@ public final class AuditLog implements AutoCloseable {
     }
 
     private void createIn(StoreWriter tx, List<Path> written) {
-        if (tx.entry(Scopes.STORE, AuditHead.ENTRY).isPresent()) {
+        if (AuditHead.ENTRY.exists(tx)) {
             return;
         }
         if (tx.lastAudit().isPresent()) {

@@ -5,6 +5,7 @@ package org.ferrohsm.audit.log;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.util.UUID;
 import java.util.function.LongSupplier;
 import org.ferrohsm.audit.failure.FailureLog;
 import org.ferrohsm.audit.record.AuditOrigin;
@@ -28,4 +29,8 @@ public record AuditSettings(
         LongSupplier nanos,
         SecureRandom random,
         @Nullable Path keyFolder,
-        FailureLog failures) {}
+        FailureLog failures) {
+    LogSealer sealer(UUID log) {
+        return new LogSealer(key, log, random);
+    }
+}

@@ -10,19 +10,20 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.UUID;
 import org.ferrohsm.audit.cbor.CborException;
-import org.ferrohsm.audit.cbor.CborWriter;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.tlog.TreeHash;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /** The stored end of the chain: the number of records, the last leaf hash and the key for the next record's epoch. */
 final class ChainState implements AutoCloseable {
-    /** The name of the sealed epoch key among the store's own entries. */
-    static final String KEY_ENTRY = "audit.key";
+    private static final String DAMAGED = "the audit log's head or key is damaged";
+    private static final StoreEntry<RecordFields> KEY =
+            EntryKind.EPOCH_KEY.inStore().as(RecordFields.codec(fields -> fields, fields -> fields, DAMAGED));
 
     private static final int VERSION = 1;
     private static final byte[] SEAL = "ferrohsm-audit-key-v1".getBytes(US_ASCII);
@@ -84,7 +85,7 @@ final class ChainState implements AutoCloseable {
     }
 
     void saveHead(StoreWriter tx) {
-        tx.putEntry(Scopes.STORE, AuditHead.ENTRY, entry);
+        AuditHead.ENTRY.put(tx, head);
     }
 
     void saveKey(StoreWriter tx, LogKey root, SecureRandom random) {
@@ -93,7 +94,7 @@ final class ChainState implements AutoCloseable {
         fields.put(2, key.epoch());
         byte[] associated = associated(log, key.epoch());
         fields.put(3, key.bytes().use(bytes -> root.seal(associated, bytes, random)));
-        tx.putEntry(Scopes.STORE, KEY_ENTRY, CborWriter.encode(fields.dictionary()));
+        KEY.put(tx, fields);
     }
 
     /**
@@ -102,11 +103,11 @@ final class ChainState implements AutoCloseable {
      * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR if it is not as it was written
      */
     static ChainState load(StoreReader tx, byte[] headEntry, LogKey root, long epochLength) {
-        byte[] keyEntry = tx.entry(Scopes.STORE, KEY_ENTRY)
-                .orElseThrow(() -> Fault.DEVICE_ERROR.because("the audit log's key is missing"));
+        RecordFields fields =
+                KEY.get(tx).orElseThrow(() -> Fault.DEVICE_ERROR.because("the audit log's key is missing"));
         try {
             AuditHead head = AuditHead.parse(headEntry);
-            RecordFields fields = RecordFields.parse(keyEntry);
+
             if (fields.number(1) != VERSION) {
                 throw Fault.DEVICE_ERROR.because("the audit log's key has an unsupported version");
             }
@@ -120,7 +121,7 @@ final class ChainState implements AutoCloseable {
             }
             return new ChainState(head.log(), head.count(), head.last(), key);
         } catch (CborException e) {
-            throw Fault.DEVICE_ERROR.because("the audit log's head or key is damaged", e);
+            throw Fault.DEVICE_ERROR.because(DAMAGED, e);
         }
     }
 

@@ -4,7 +4,6 @@ package org.ferrohsm.audit.log;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -27,6 +26,8 @@ import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * The keys that sign a log's checkpoints: Ed25519, and ML-DSA-44 where an engine has it. They are made once, are sealed in
@@ -39,7 +40,7 @@ public final class CheckpointKeys {
     /** The detail of the record that holds the SHA-256 of the ML-DSA-44 key's text. */
     public static final String ML_DSA_DETAIL = "ml-dsa-44-hash";
 
-    static final SealedEntry ENTRY = new SealedEntry("audit.signer");
+    static final StoreEntry<RecordFields> ENTRY = LogSealer.withFields(EntryKind.CHECKPOINT_KEYS.inStore());
 
     private final String origin;
     private final List<NoteSigner> signers;
@@ -104,7 +105,7 @@ public final class CheckpointKeys {
         return HexFormat.of().formatHex(HostJce.sha256().digest(key.text().getBytes(US_ASCII)));
     }
 
-    void save(StoreWriter tx, UUID log, LogKey root, SecureRandom random) {
+    void save(StoreWriter tx, LogSealer sealer) {
         RecordFields fields = new RecordFields();
         fields.put(1, 1);
         List<byte[]> secrets = new ArrayList<>();
@@ -118,12 +119,13 @@ public final class CheckpointKeys {
             fields.put(field++, signer.key().publicKey());
             fields.put(field++, secret);
         }
-        ENTRY.save(tx, log, fields, root, random);
+        ENTRY.put(tx, sealer, fields);
         secrets.forEach(secret -> Arrays.fill(secret, (byte) 0));
     }
 
-    static Optional<CheckpointKeys> load(StoreReader tx, UUID log, LogKey root, Engines engines) {
-        return ENTRY.load(tx, log, root).map(fields -> {
+    static Optional<CheckpointKeys> load(StoreReader tx, LogSealer sealer, Engines engines) {
+        UUID log = sealer.log();
+        return ENTRY.get(tx, sealer).map(fields -> {
             fields.number(1);
             List<NoteSigner> signers = new ArrayList<>();
             signers.add(signer(fields, 2, engines, log, NoteAlgorithm.ED25519));

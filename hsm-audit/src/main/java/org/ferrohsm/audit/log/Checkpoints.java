@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.audit.log;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -27,11 +25,13 @@ import org.ferrohsm.audit.tlog.TreeProof;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.store.api.AuditRow;
-import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenStore;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * Makes checkpoints: signed statements of how many records the log has and what they are. Each record is hashed for them
@@ -42,8 +42,9 @@ import org.ferrohsm.store.api.TokenStore;
  * written or the log is not as it was left.
  */
 public final class Checkpoints {
-    /** The name of the newest checkpoint among the store's own entries. */
-    static final String ENTRY = "audit.checkpoint";
+    /** The newest checkpoint. */
+    public static final StoreEntry<String> ENTRY =
+            EntryKind.CHECKPOINT.inStore().as(EntryCodec.TEXT);
 
     /** So many records may follow a checkpoint before the next is due. */
     static final long MAX_RECORDS = 4096;
@@ -88,9 +89,9 @@ public final class Checkpoints {
     }
 
     static Optional<SignedNote> stored(StoreReader tx) {
-        return tx.entry(Scopes.STORE, ENTRY).map(bytes -> {
+        return ENTRY.get(tx).map(text -> {
             try {
-                return SignedNote.parse(new String(bytes, UTF_8));
+                return SignedNote.parse(text);
             } catch (NoteException e) {
                 throw Fault.DEVICE_ERROR.because("the audit log's checkpoint is damaged", e);
             }
@@ -99,14 +100,14 @@ public final class Checkpoints {
 
     /** The keys by which checkpoints are verified; empty before the first one. */
     public List<NoteKey> publicKeys() {
-        return read(tx -> CheckpointKeys.load(tx, log.head(tx).log(), settings.key(), engines))
+        return read(tx -> CheckpointKeys.load(tx, settings.sealer(log.head(tx).log()), engines))
                 .map(CheckpointKeys::publicKeys)
                 .orElseGet(List::of);
     }
 
     /** Creates the keys if there are none yet, so that every later copy of the store can tell genuine checkpoints from forged ones. */
     public void createKeys() {
-        if (read(tx -> tx.entry(Scopes.STORE, CheckpointKeys.ENTRY.name())).isEmpty()) {
+        if (!read(CheckpointKeys.ENTRY::exists)) {
             write(false, this::keys);
         }
     }
@@ -123,7 +124,7 @@ public final class Checkpoints {
     public boolean isDue(long millis) {
         return read(tx -> {
             AuditHead head = log.head(tx);
-            TreeState state = TreeState.load(tx, head.log(), settings.key());
+            TreeState state = TreeState.load(tx, settings.sealer(head.log()));
             long today = Tally.day(settings.clock().millis());
             boolean dayEnded = state.tally().filter(open -> open.day() < today).isPresent();
             if (head.count() <= state.size() && !dayEnded) {
@@ -138,7 +139,7 @@ public final class Checkpoints {
 
     /** The number of the first record that has no tally yet. */
     public long untallied() {
-        return read(tx -> TreeState.load(tx, log.head(tx).log(), settings.key()))
+        return read(tx -> TreeState.load(tx, settings.sealer(log.head(tx).log())))
                 .tally()
                 .map(Tallier.Start::from)
                 .orElse(0L);
@@ -158,7 +159,8 @@ public final class Checkpoints {
     /** A day's tally must be the end of a checkpoint, or no anchor could pin it. */
     private void endDay() {
         long now = settings.clock().millis();
-        if (read(tx -> tallyStart(tx, TreeState.load(tx, log.head(tx).log(), settings.key())))
+        if (read(tx -> tallyStart(
+                        tx, TreeState.load(tx, settings.sealer(log.head(tx).log()))))
                 .filter(start -> start.endsBy(now))
                 .isPresent()) {
             make();
@@ -185,7 +187,8 @@ public final class Checkpoints {
     /** Appends a record and proves it. Only records since the last checkpoint are read, so damage to older ones does not matter. */
     public InclusionProof appendProven(AuditEvent event) {
         make();
-        Frontier known = read(tx -> TreeState.load(tx, log.head(tx).log(), settings.key()))
+        Frontier known = read(tx ->
+                        TreeState.load(tx, settings.sealer(log.head(tx).log())))
                 .frontier();
         long seq = log.append(event);
         SignedNote checkpoint = make();
@@ -217,7 +220,7 @@ public final class Checkpoints {
                 throw Fault.DEVICE_ERROR.because("the audit log is damaged: run `ferrohsm audit verify`");
             }
             List<AuditEvent> events = new ArrayList<>();
-            TreeState tree = TreeState.load(tx, draft.id, settings.key());
+            TreeState tree = TreeState.load(tx, settings.sealer(draft.id));
             events.add(Segments.start(tree.frontier(), keys(tx, draft))
                     .with(Tally.BEGINS, tree.tally().orElseThrow().since()));
             events.addAll(draft.summary.events());
@@ -240,8 +243,8 @@ public final class Checkpoints {
     private <T> T write(boolean endsTally, BiFunction<StoreWriter, Draft, T> work) {
         try {
             UUID id = log.id();
-            TreeState tree = store.read(tx -> TreeState.load(tx, id, settings.key()));
-            CheckpointKeys keys = store.read(tx -> CheckpointKeys.load(tx, id, settings.key(), engines))
+            TreeState tree = store.read(tx -> TreeState.load(tx, settings.sealer(id)));
+            CheckpointKeys keys = store.read(tx -> CheckpointKeys.load(tx, settings.sealer(id), engines))
                     .orElseGet(() -> {
                         listener.beforeNewKeys();
                         return CheckpointKeys.generate(engines, id);
@@ -249,7 +252,7 @@ public final class Checkpoints {
             LogSummary summary = store.read(log::savedSummary);
             store.read(tx -> summary.advanceTo(tx, log.head(tx)));
             Optional<OpenTally> tally =
-                    store.read(tx -> tallyStart(tx, tree).map(start -> OpenTally.load(tx, id, settings.key(), start)));
+                    store.read(tx -> tallyStart(tx, tree).map(start -> OpenTally.load(tx, settings.sealer(id), start)));
             catchUp(tree);
             tally.ifPresent(open -> catchUp(open, endsTally));
             return store.write(tx -> work.apply(tx, new Draft(id, tree, summary, keys, tally, endsTally)));
@@ -280,7 +283,7 @@ public final class Checkpoints {
         Optional<OpenTally> open = tallyStart(tx, stored)
                 .map(start -> draft.tally
                         .filter(drafted -> drafted.continues(start))
-                        .orElseGet(() -> OpenTally.load(tx, draft.id, settings.key(), start)));
+                        .orElseGet(() -> OpenTally.load(tx, settings.sealer(draft.id), start)));
         boolean ends = draft.endsTally || open.isEmpty();
         if (ends || open.orElseThrow().isDue(now)) {
             // Writes LOG_START if this run has none yet, which would otherwise come before the tally and be left out.
@@ -293,8 +296,8 @@ public final class Checkpoints {
     }
 
     private CheckpointKeys keys(StoreWriter tx, Draft draft) {
-        return CheckpointKeys.load(tx, draft.id, settings.key(), engines).orElseGet(() -> {
-            draft.keys.save(tx, draft.id, settings.key(), settings.random());
+        return CheckpointKeys.load(tx, settings.sealer(draft.id), engines).orElseGet(() -> {
+            draft.keys.save(tx, settings.sealer(draft.id));
             log.append(tx, draft.keys.event(AuditAction.CHECKPOINT_KEY).build());
             return draft.keys;
         });
@@ -303,7 +306,7 @@ public final class Checkpoints {
     private SignedNote finish(StoreWriter tx, Draft draft) {
         UUID id = draft.id;
         CheckpointKeys keys = keys(tx, draft);
-        TreeState stored = TreeState.load(tx, id, settings.key());
+        TreeState stored = TreeState.load(tx, settings.sealer(id));
         long count = log.head(tx).count();
         if (stored.size() > count) {
             throw Fault.DEVICE_ERROR.because("the audit log has " + count + " records and a checkpoint of "
@@ -327,11 +330,11 @@ public final class Checkpoints {
                     "the audit log's records do not match its head: run `ferrohsm audit verify`");
         }
         SignedNote note = keys.sign(state.size(), state.frontier().root(), now / 1000);
-        tx.putEntry(Scopes.STORE, ENTRY, note.format().getBytes(UTF_8));
-        state.save(tx, id, now, tally.start(), stored.leasesEndSince(now), settings.key(), settings.random());
-        tally.save(tx, id, settings.key(), settings.random());
+        ENTRY.put(tx, note.format());
+        state.save(tx, settings.sealer(id), now, tally.start(), stored.leasesEndSince(now));
+        tally.save(tx, settings.sealer(id));
         if (draft.summary.advanceTo(tx, head)) {
-            draft.summary.saveIfDue(tx, id, settings.key(), settings.random());
+            draft.summary.saveIfDue(tx, settings.sealer(id));
         }
         listener.made(tx, note);
         return note;

@@ -5,12 +5,11 @@ package org.ferrohsm.audit.log;
 import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.UUID;
-import org.ferrohsm.audit.cbor.CborException;
-import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +23,6 @@ public final class LogEntries {
     /** The blocks that share a second outline. */
     public static final int GROUP = 64;
 
-    /** How the names of the index's entries begin. */
-    public static final String INDEX = "audit.index.";
-
     private final LogKey key;
     private final SecureRandom random;
     private volatile @Nullable UUID log;
@@ -36,60 +32,59 @@ public final class LogEntries {
         this.random = random;
     }
 
-    public static String outline(long block) {
-        return INDEX + block;
+    public static StoreEntry<byte[]> outline(long block) {
+        return EntryKind.LOG_INDEX.inStore(block);
     }
 
-    public static String group(long group) {
-        return INDEX + "group." + group;
+    public static StoreEntry<byte[]> group(long group) {
+        return EntryKind.LOG_INDEX.inStore("group." + group);
     }
 
-    public static String positions(long block) {
-        return INDEX + block + ".positions";
+    public static StoreEntry<byte[]> positions(long block) {
+        return EntryKind.LOG_INDEX.inStore(block + ".positions");
     }
 
     /** Removes the index of the blocks that end between two records which are being deleted. */
     static void dropIndex(StoreWriter tx, long from, long before) {
         for (long block = from / BLOCK; block < before / BLOCK; block++) {
-            tx.removeEntry(Scopes.STORE, outline(block));
-            tx.removeEntry(Scopes.STORE, positions(block));
+            outline(block).remove(tx);
+            positions(block).remove(tx);
             if ((block + 1) % GROUP == 0) {
-                tx.removeEntry(Scopes.STORE, group(block / GROUP));
+                group(block / GROUP).remove(tx);
             }
         }
     }
 
-    public Optional<byte[]> load(StoreReader tx, String name) {
+    public <T> Optional<T> load(StoreReader tx, StoreEntry<T> entry) {
+        requireNoKeys(entry);
+        Optional<byte[]> plain;
         try {
             UUID known = log;
-            return entry(name).loadBytes(tx, known == null ? log(tx) : known, key);
+            LogSealer sealer = new LogSealer(key, known == null ? log(tx) : known, random);
+            plain = entry.stored(tx).flatMap(stored -> sealer.open(entry, stored));
         } catch (HsmException e) {
             return Optional.empty();
         }
+        return plain.flatMap(entry::decode);
     }
 
     /** Fails in a store that has been retired, which has no head. */
-    public void save(StoreWriter tx, String name, byte[] content) {
-        entry(name).saveBytes(tx, log(tx), content, key, random);
+    public <T> void save(StoreWriter tx, StoreEntry<T> entry, T content) {
+        requireNoKeys(entry);
+        entry.put(tx, new LogSealer(key, log(tx), random), content);
     }
 
     /** The keys that sign checkpoints are sealed in the same way, and this class's callers must not see them. */
-    private static SealedEntry entry(String name) {
-        if (name.equals(CheckpointKeys.ENTRY.name())) {
-            throw new IllegalArgumentException(name + " holds keys");
+    private static void requireNoKeys(StoreEntry<?> entry) {
+        if (entry.kind() == EntryKind.CHECKPOINT_KEYS) {
+            throw new IllegalArgumentException(entry.name() + " holds keys");
         }
-        return new SealedEntry(name);
     }
 
     /** The id of the store's log. */
     public UUID log(StoreReader tx) {
-        try {
-            UUID id = AuditHead.parse(tx.entry(Scopes.STORE, AuditHead.ENTRY).orElse(new byte[0]))
-                    .log();
-            log = id;
-            return id;
-        } catch (CborException e) {
-            throw Fault.DEVICE_ERROR.because("the audit log's head is missing or damaged", e);
-        }
+        UUID id = AuditHead.claimedBy(tx).log();
+        log = id;
+        return id;
     }
 }

@@ -28,7 +28,7 @@ record LogRoots(TokenStore store, long size, long first, Frontier saved, Optiona
             AuditHead head = log.head(tx);
             long first = Segments.first(tx);
             try {
-                TreeState tree = TreeState.load(tx, head.log(), settings.key());
+                TreeState tree = TreeState.load(tx, settings.sealer(head.log()));
                 Frontier saved = tree.frontier().copy();
                 return new LogRoots(store, head.count(), first, saved, extend(tx, tree, head));
             } catch (HsmException e) {

@@ -3,7 +3,6 @@
 package org.ferrohsm.audit.log;
 
 import java.nio.ByteBuffer;
-import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -20,13 +19,15 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * What the log says about each token, up to some record. It is saved with checkpoints, so that nobody has to read the whole
  * log. Putting back an older summary gains nothing: it counts only once the chain has been followed from it to the head.
  */
 final class LogSummary {
-    private static final SealedEntry ENTRY = new SealedEntry("audit.summary");
+    private static final StoreEntry<byte[]> ENTRY = EntryKind.LOG_SUMMARY.inStore();
     private static final byte VERSION = 1;
     private static final int HEADER = 2 + Long.BYTES + TreeHash.LENGTH;
     private static final int ROW = 4 * Long.BYTES + 1 + TreeHash.LENGTH;
@@ -54,11 +55,11 @@ final class LogSummary {
     }
 
     /** The saved summary or, if there is no usable one, a summary that starts at the log's first record. */
-    static LogSummary load(StoreReader tx, UUID log, LogKey root) {
+    static LogSummary load(StoreReader tx, LogSealer sealer) {
         long first = Segments.first(tx);
         LogSummary empty = new LogSummary(first, new byte[TreeHash.LENGTH], first == 0);
         try {
-            return ENTRY.loadBytes(tx, log, root)
+            return ENTRY.get(tx, sealer)
                     .map(ByteBuffer::wrap)
                     .filter(rows -> rows.get() == VERSION)
                     .map(LogSummary::decode)
@@ -84,7 +85,7 @@ final class LogSummary {
     }
 
     /** Saves it once there are as many new records as tokens, which keeps the cost per record constant. */
-    void saveIfDue(StoreWriter tx, UUID log, LogKey root, SecureRandom random) {
+    void saveIfDue(StoreWriter tx, LogSealer sealer) {
         if (broken || next - loadedAt < tokens.size()) {
             return;
         }
@@ -95,7 +96,7 @@ final class LogSummary {
                 .put(summary.stateRoot())
                 .putLong(summary.change())
                 .putLong(summary.changeSeq()));
-        ENTRY.saveBytes(tx, log, Arrays.copyOf(rows.array(), rows.position()), root, random);
+        ENTRY.put(tx, sealer, Arrays.copyOf(rows.array(), rows.position()));
     }
 
     /** A summary that can go on from this one, which must not change any more. */

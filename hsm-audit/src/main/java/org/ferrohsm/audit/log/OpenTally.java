@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.audit.log;
 
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -19,13 +18,15 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * The records since the last tally. Each checkpoint goes on from where the one before stopped, so that no tally has to read a whole
  * day. What it saves is only a cache.
  */
 final class OpenTally {
-    private static final SealedEntry ENTRY = new SealedEntry("audit.tally");
+    private static final StoreEntry<RecordFields> ENTRY = LogSealer.withFields(EntryKind.OPEN_TALLY.inStore());
     private static final int PAGE = 512;
 
     private final Tallier.Start loaded;
@@ -41,18 +42,17 @@ final class OpenTally {
         this.last = last;
     }
 
-    static OpenTally load(StoreReader tx, UUID log, LogKey root, Tallier.Start start) {
+    static OpenTally load(StoreReader tx, LogSealer sealer, Tallier.Start start) {
         Optional<OpenTally> saved;
         try {
-            saved = ENTRY.loadBytes(tx, log, root)
-                    .map(RecordFields::parseSealed)
+            saved = ENTRY.get(tx, sealer)
                     .filter(fields -> fields.number(1) == 1 && fields.number(2) == start.from())
-                    .map(fields -> new OpenTally(Tallier.decode(log, start, fields), fields.anyBytes(3)));
+                    .map(fields -> new OpenTally(Tallier.decode(sealer.log(), start, fields), fields.anyBytes(3)));
         } catch (HsmException e) {
             // The log has everything that a damaged entry had.
             saved = Optional.empty();
         }
-        return saved.orElseGet(() -> new OpenTally(new Tallier(log, start), new byte[0]));
+        return saved.orElseGet(() -> new OpenTally(new Tallier(sealer.log(), start), new byte[0]));
     }
 
     /** For a log that has had no tallies: the first covers nothing, since earlier records lack the tags of keys. */
@@ -60,13 +60,13 @@ final class OpenTally {
         return new OpenTally(new Tallier(log, Tallier.Start.at(seq, millis)), new byte[0]);
     }
 
-    void save(StoreWriter tx, UUID log, LogKey root, SecureRandom random) {
+    void save(StoreWriter tx, LogSealer sealer) {
         RecordFields fields = new RecordFields();
         fields.put(1, 1);
         fields.put(2, start().from());
         fields.put(3, last);
         tallier.encode(fields);
-        ENTRY.save(tx, log, fields, root, random);
+        ENTRY.put(tx, sealer, fields);
     }
 
     Tallier.Start start() {

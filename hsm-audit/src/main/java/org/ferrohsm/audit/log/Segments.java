@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.audit.log;
 
-import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -12,9 +11,11 @@ import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.audit.record.AuditText;
 import org.ferrohsm.audit.tlog.Frontier;
-import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /** Where a pruned log starts: at a LOG_SEGMENT record, which has the Merkle frontier of all records before it. */
 public final class Segments {
@@ -22,7 +23,8 @@ public final class Segments {
     public static final String BEFORE = "before";
 
     /** Needs no protection: a verifier accepts only a start that a LOG_PRUNE record names. */
-    private static final String FIRST = "audit.first";
+    private static final StoreEntry<Long> FIRST =
+            EntryKind.FIRST_RECORD.inStore().as(EntryCodec.NUMBER);
 
     private static final String TREE = "tree-";
 
@@ -30,17 +32,11 @@ public final class Segments {
 
     /** The number of the first record that has not been archived. Rows before it are about to be deleted. */
     public static long first(StoreReader tx) {
-        return tx.entry(Scopes.STORE, FIRST)
-                .filter(value -> value.length == Long.BYTES)
-                .map(value -> Math.max(0, ByteBuffer.wrap(value).getLong()))
-                .orElse(0L);
+        return Math.max(0, FIRST.get(tx).orElse(0L));
     }
 
     static void setFirst(StoreWriter tx, long first) {
-        tx.putEntry(
-                Scopes.STORE,
-                FIRST,
-                ByteBuffer.allocate(Long.BYTES).putLong(first).array());
+        FIRST.put(tx, first);
     }
 
     /** The record that starts a segment after the records of {@code tree}. */

@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.audit.log;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Queue;
@@ -12,7 +10,6 @@ import java.util.function.Function;
 import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.store.api.AuditRow;
-import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.TokenStore;
@@ -48,15 +45,8 @@ public final class StoreSource implements AuditSource {
         this.nextSeq = Math.max(from, read(store, Segments::first));
         this.stateRoots = stateRoots;
         this.claimedLog = read(
-                store,
-                tx -> tx.entry(Scopes.STORE, AuditHead.ENTRY)
-                        .map(StoreSource::log)
-                        .orElse(null));
-        this.checkpoint = read(
-                store,
-                tx -> tx.entry(Scopes.STORE, Checkpoints.ENTRY)
-                        .map(bytes -> new String(bytes, UTF_8))
-                        .orElse(null));
+                store, tx -> AuditHead.ENTRY.stored(tx).map(StoreSource::log).orElse(null));
+        this.checkpoint = read(store, tx -> Checkpoints.ENTRY.get(tx).orElse(null));
     }
 
     @Override
@@ -79,8 +69,7 @@ public final class StoreSource implements AuditSource {
                 page.addAll(tx.audit(nextSeq, PAGE));
                 if (page.isEmpty()) {
                     end = new End(
-                            tx.entry(Scopes.STORE, AuditHead.ENTRY).orElse(null),
-                            stateRoots == null ? null : stateRoots.apply(tx));
+                            AuditHead.ENTRY.stored(tx).orElse(null), stateRoots == null ? null : stateRoots.apply(tx));
                 }
                 return true;
             });

@@ -17,9 +17,10 @@ import org.ferrohsm.audit.tlog.TreeProof;
 import org.ferrohsm.audit.tlog.TreeProof.Range;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.store.api.AuditRow;
-import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenStore;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * Proves a record without reading the log. Each checkpoint saves the hashes of the large subtrees that it completes, so a proof needs a few
@@ -74,14 +75,14 @@ final class StoredTree {
     }
 
     static void save(StoreWriter tx, Map<Range, byte[]> hashes) {
-        hashes.forEach((subtree, hash) -> tx.putEntry(Scopes.STORE, entry(subtree), hash));
+        hashes.forEach((subtree, hash) -> entry(subtree).put(tx, hash));
     }
 
     /** Deletes the hashes of the subtrees whose last record is from {@code from} to before {@code before}. */
     static void drop(StoreWriter tx, long from, long before) {
         for (long end = (from / BLOCK + 1) * BLOCK; end <= before; end += BLOCK) {
             for (long width = BLOCK; end % width == 0; width *= 2) {
-                tx.removeEntry(Scopes.STORE, entry(new Range(end - width, end)));
+                entry(new Range(end - width, end)).remove(tx);
             }
         }
     }
@@ -127,8 +128,7 @@ final class StoredTree {
 
     private Optional<byte[]> saved(Range subtree) {
         return useSaved
-                ? store.read(tx -> tx.entry(Scopes.STORE, entry(subtree)))
-                        .filter(hash -> hash.length == TreeHash.LENGTH)
+                ? store.read(entry(subtree)::get).filter(hash -> hash.length == TreeHash.LENGTH)
                 : Optional.empty();
     }
 
@@ -160,7 +160,7 @@ final class StoredTree {
                 : Optional.empty();
     }
 
-    private static String entry(Range subtree) {
-        return "audit.subtree." + subtree.from() + "-" + subtree.to();
+    private static StoreEntry<byte[]> entry(Range subtree) {
+        return EntryKind.LOG_SUBTREE.inStore(subtree.from() + "-" + subtree.to());
     }
 }

@@ -2,13 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.audit.log;
 
-import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.record.AuditRecord;
@@ -20,11 +18,13 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 import org.jspecify.annotations.Nullable;
 
 /** How far the tree over the log's records has been built, so that no record has to be hashed for it a second time. */
 final class TreeState {
-    private static final SealedEntry ENTRY = new SealedEntry("audit.tree");
+    private static final StoreEntry<RecordFields> ENTRY = LogSealer.withFields(EntryKind.LOG_TREE.inStore());
 
     private final Frontier frontier;
     private final long madeMillis;
@@ -103,14 +103,7 @@ final class TreeState {
         return cause == null ? Fault.DEVICE_ERROR.because(what) : Fault.DEVICE_ERROR.because(what, cause);
     }
 
-    void save(
-            StoreWriter tx,
-            UUID log,
-            long millis,
-            Tallier.Start open,
-            long leasesEndSince,
-            LogKey root,
-            SecureRandom random) {
+    void save(StoreWriter tx, LogSealer sealer, long millis, Tallier.Start open, long leasesEndSince) {
         RecordFields fields = new RecordFields();
         fields.put(1, 1);
         fields.put(2, size());
@@ -121,12 +114,12 @@ final class TreeState {
         fields.put(7, open.since());
         fields.put(8, open.day());
         fields.put(9, leasesEndSince);
-        ENTRY.save(tx, log, fields, root, random);
+        ENTRY.put(tx, sealer, fields);
         StoredTree.save(tx, completed);
     }
 
-    static TreeState load(StoreReader tx, UUID log, LogKey root) {
-        return ENTRY.load(tx, log, root).map(TreeState::of).orElseGet(TreeState::empty);
+    static TreeState load(StoreReader tx, LogSealer sealer) {
+        return ENTRY.get(tx, sealer).map(TreeState::of).orElseGet(TreeState::empty);
     }
 
     private static TreeState of(RecordFields fields) {

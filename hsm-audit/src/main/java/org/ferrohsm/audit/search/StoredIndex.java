@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.audit.search;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,6 +15,9 @@ import org.ferrohsm.audit.tlog.TreeHash;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * The blocks of the index in a store. Any process may write any of them, and all write the same.
@@ -24,7 +26,8 @@ import org.ferrohsm.store.api.StoreWriter;
  */
 record StoredIndex(LogRows.Stored rows, LogEntries entries, boolean writable) {
     /** The first block that the background has yet to look at. Only a hint. */
-    private static final String PROGRESS = LogEntries.INDEX + "next";
+    private static final StoreEntry<Long> PROGRESS =
+            EntryKind.LOG_INDEX.inStore("next").as(EntryCodec.NUMBER);
 
     /** The outline of a block, if the block still ends with the record that it was made from. */
     Optional<Outline> outline(long block) {
@@ -33,8 +36,8 @@ record StoredIndex(LogRows.Stored rows, LogEntries entries, boolean writable) {
 
     /** The outline of the group that has the records from {@code from} to before {@code end}, if all its blocks have one. */
     Optional<Outline> group(long from, long end) {
-        String name = LogEntries.group(from / Block.SIZE / LogEntries.GROUP);
-        return load(name).filter(group -> group.from() <= from).or(() -> {
+        StoreEntry<byte[]> entry = LogEntries.group(from / Block.SIZE / LogEntries.GROUP);
+        return load(entry).filter(group -> group.from() <= from).or(() -> {
             List<Outline> blocks = new ArrayList<>();
             for (long block = end / Block.SIZE - 1; block >= from / Block.SIZE; block--) {
                 Optional<Outline> outline = outline(block);
@@ -46,15 +49,15 @@ record StoredIndex(LogRows.Stored rows, LogEntries entries, boolean writable) {
             Optional<Outline> joined = Outline.join(blocks).filter(group -> group.from() <= from);
             joined.ifPresent(group -> write(tx -> {
                 if (Segments.first(tx) < end) {
-                    entries.save(tx, name, group.encode());
+                    entries.save(tx, entry, group.encode());
                 }
             }));
             return joined;
         });
     }
 
-    private Optional<Outline> load(String name) {
-        return rows.inTransaction(tx -> entries.load(tx, name)
+    private Optional<Outline> load(StoreEntry<byte[]> entry) {
+        return rows.inTransaction(tx -> entries.load(tx, entry)
                 .flatMap(Outline::decode)
                 .filter(outline -> tx.audit(outline.end() - 1, 1).stream()
                         .anyMatch(row -> Arrays.equals(TreeHash.leaf(row.record()), outline.last()))));
@@ -83,14 +86,11 @@ record StoredIndex(LogRows.Stored rows, LogEntries entries, boolean writable) {
     }
 
     long progress() {
-        return rows.inTransaction(tx -> entries.load(tx, PROGRESS))
-                .map(entry -> ByteBuffer.wrap(entry).getLong())
-                .orElse(0L);
+        return rows.inTransaction(tx -> entries.load(tx, PROGRESS)).orElse(0L);
     }
 
     boolean saveProgress(long block) {
-        return write(tx -> entries.save(
-                tx, PROGRESS, ByteBuffer.allocate(Long.BYTES).putLong(block).array()));
+        return write(tx -> entries.save(tx, PROGRESS, block));
     }
 
     private boolean write(Consumer<StoreWriter> work) {

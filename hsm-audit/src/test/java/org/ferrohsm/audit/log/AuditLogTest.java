@@ -254,7 +254,8 @@ class AuditLogTest {
         AuditSettings settings = AuditFixture.settings(Files.createFile(folder.resolve("not a folder")));
         assertEquals(Fault.DEVICE_ERROR, faultOf(() -> AuditLog.open(store, settings)));
         assertTrue(store.read(tx -> tx.lastAudit()).isEmpty());
-        assertTrue(store.read(tx -> tx.entry(Scopes.STORE, AuditHead.ENTRY)).isEmpty());
+        assertTrue(
+                store.read(tx -> tx.entry(Scopes.STORE, AuditHead.ENTRY.name())).isEmpty());
     }
 
     @Test
@@ -303,7 +304,7 @@ class AuditLogTest {
                 assertEquals(Fault.DEVICE_ERROR, faultOf(() -> log.append(login())));
             }
             store.write(tx -> {
-                tx.removeEntry(Scopes.STORE, AuditHead.ENTRY);
+                tx.removeEntry(Scopes.STORE, AuditHead.ENTRY.name());
                 return true;
             });
             assertEquals(Fault.DEVICE_ERROR, faultOf(() -> log.append(login())));
@@ -315,12 +316,12 @@ class AuditLogTest {
     }
 
     private byte[] head() {
-        return store.read(tx -> tx.entry(Scopes.STORE, AuditHead.ENTRY).orElseThrow());
+        return store.read(tx -> tx.entry(Scopes.STORE, AuditHead.ENTRY.name()).orElseThrow());
     }
 
     private void putHead(byte[] head) {
         store.write(tx -> {
-            tx.putEntry(Scopes.STORE, AuditHead.ENTRY, head);
+            tx.putEntry(Scopes.STORE, AuditHead.ENTRY.name(), head);
             return true;
         });
     }

@@ -210,7 +210,7 @@ class CheckpointsTest {
         logins(20);
         checkpoints.make();
         store.write(tx -> {
-            tx.removeEntry(Scopes.STORE, Checkpoints.ENTRY);
+            tx.removeEntry(Scopes.STORE, Checkpoints.ENTRY.name());
             return true;
         });
         assertNull(verify(anchor(told.get(0))).finding());
@@ -226,7 +226,8 @@ class CheckpointsTest {
             byte[] mac = first.key().headMac(head.log(), size - 1, last);
             shorter.write(tx -> {
                 old.rows().subList(0, (int) size - 1).forEach(tx::appendAudit);
-                tx.putEntry(Scopes.STORE, AuditHead.ENTRY, new AuditHead(head.log(), size - 1, last, mac).encode());
+                tx.putEntry(
+                        Scopes.STORE, AuditHead.ENTRY.name(), new AuditHead(head.log(), size - 1, last, mac).encode());
                 return true;
             });
             assertNull(verify(shorter, List.of()).finding());

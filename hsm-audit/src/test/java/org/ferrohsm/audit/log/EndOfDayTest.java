@@ -15,6 +15,8 @@ import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.audit.tally.Tally;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -101,15 +103,15 @@ class EndOfDayTest {
     }
 
     private void saveTreeAsAnEarlierRelease() {
-        SealedEntry entry = new SealedEntry("audit.tree");
+        StoreEntry<RecordFields> entry = LogSealer.withFields(EntryKind.LOG_TREE.inStore());
         AuditSettings settings = AuditFixture.settings(Path.of(""));
         var id = log.logs.get(0).id();
         log.store.write(tx -> {
-            RecordFields saved = entry.load(tx, id, settings.key()).orElseThrow();
+            RecordFields saved = entry.get(tx, settings.sealer(id)).orElseThrow();
             RecordFields older = new RecordFields();
             IntStream.of(1, 2, 5, 6, 7, 8).forEach(field -> older.put(field, saved.number(field)));
             IntStream.of(3, 4).forEach(field -> older.put(field, saved.anyBytes(field)));
-            entry.save(tx, id, older, settings.key(), settings.random());
+            entry.put(tx, settings.sealer(id), older);
             return true;
         });
     }

@@ -28,7 +28,7 @@ record Tape(UUID log, List<AuditRow> rows, byte @Nullable [] head, Path keyFile)
         return store.read(tx -> new Tape(
                 id,
                 List.copyOf(tx.audit(0, 100_000)),
-                tx.entry(Scopes.STORE, AuditHead.ENTRY).orElseThrow(),
+                tx.entry(Scopes.STORE, AuditHead.ENTRY.name()).orElseThrow(),
                 keyFolder.resolve(VerificationKey.fileName(id))));
     }
 

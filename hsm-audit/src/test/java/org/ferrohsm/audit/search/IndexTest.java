@@ -207,7 +207,7 @@ class IndexTest {
 
         for (int round = 0; round < 2; round++) {
             assertTrue(log.store
-                    .read(tx -> tx.entry(Scopes.STORE, LogEntries.group(0)))
+                    .read(tx -> tx.entry(Scopes.STORE, LogEntries.group(0).name()))
                     .isPresent());
             assertEquals(
                     "ann signed with early 412 times",
@@ -216,7 +216,7 @@ class IndexTest {
                             .get(0)
                             .text());
             log.store.write(tx -> {
-                tx.removeEntry(Scopes.STORE, LogEntries.group(0));
+                tx.removeEntry(Scopes.STORE, LogEntries.group(0).name());
                 return true;
             });
             assertEquals(

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.nio.file.Path;
 import org.ferrohsm.audit.log.LogEntries;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LogEntriesTest {
-    private static final String CHECKPOINT_KEYS = "audit.signer";
+    private static final StoreEntry<byte[]> CHECKPOINT_KEYS = EntryKind.CHECKPOINT_KEYS.inStore();
 
     @Test
     void the_keys_that_sign_checkpoints_can_be_neither_read_nor_replaced(@TempDir Path folder) {

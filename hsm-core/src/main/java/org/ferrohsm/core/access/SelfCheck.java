@@ -77,7 +77,7 @@ public final class SelfCheck {
                 check(
                         "governance",
                         () -> registry.read(token, rows -> {
-                            rows.state().forEach((name, hint) -> rows.state().row(rows.tx(), name));
+                            rows.state().verify(rows.tx());
                             return Optional.empty();
                         })),
                 check("audit-log", () -> checkLog(store)));

@@ -21,13 +21,14 @@ import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.session.Caller;
 import org.ferrohsm.platform.Accounts;
 import org.ferrohsm.platform.Host;
+import org.ferrohsm.store.entry.EntryKind;
 
 /** The accounts under which a service must run for a store's credentials to work, each with its clients. */
 public final class ServiceAccounts {
     /** What mends a problem. */
     public static final String ADVICE = "as root, run `ferrohsm client reissue`";
 
-    private static final String ROWS = "governance/service/" + ClientRow.KIND;
+    private static final String ROWS = EntryKind.SERVICE_ROW.entryName(ClientRow.KIND);
 
     private final SortedMap<String, SortedSet<String>> clients = new TreeMap<>();
     private final long now;

@@ -17,6 +17,7 @@ import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.TokenRow;
+import org.ferrohsm.store.entry.EntryKind;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the rows of a store one after the other, the audit log last; {@link RowInput} reads them. */
@@ -89,8 +90,8 @@ final class RowOutput {
 
     private void entries(StoreReader tx, UUID scope) throws IOException {
         for (String name : tx.entryNames(scope)) {
-            // The log's keys would let a backup's reader rewrite it.
-            if (!Scopes.belongsToLog(scope, name)) {
+
+            if (!EntryKind.belongsToLog(scope, name)) {
                 entry(scope, name, tx.entry(scope, name).orElseThrow());
             }
         }

@@ -5,6 +5,7 @@ package org.ferrohsm.core.boot;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.OptionalLong;
+import org.ferrohsm.audit.log.AuditHead;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.log.LogEntries;
 import org.ferrohsm.audit.search.EventLog;
@@ -21,7 +22,6 @@ import org.ferrohsm.core.token.TokenStates;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.platform.Host;
-import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.TokenStore;
@@ -48,7 +48,7 @@ public final class HsmAudit implements AutoCloseable {
     /** Without a head, only the state roots are compared: opening the log would begin a new one. */
     private TokenStates states(HsmConfig config, RootKey root) {
         SecureRandom random = new Engines().random();
-        if (store.read(tx -> tx.entry(Scopes.STORE, "audit.head")).isEmpty()) {
+        if (!store.read(AuditHead.ENTRY::exists)) {
             return new StateRoot(root, random);
         }
         Clock clock = Machine.clock();

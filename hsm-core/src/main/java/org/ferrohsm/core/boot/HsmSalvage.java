@@ -22,6 +22,7 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
 import org.ferrohsm.store.api.TokenStore;
+import org.ferrohsm.store.entry.EntryKind;
 
 /**
  * Fills an empty store with the rows of one that its log no longer vouches for, and begins a new log (ADR 79). It changes nothing in
@@ -91,7 +92,7 @@ public final class HsmSalvage {
 
         private void copyEntries(StoreWriter tx, UUID scope) {
             for (String name : from.entryNames(scope)) {
-                if (!Scopes.belongsToLog(scope, name)) {
+                if (!EntryKind.belongsToLog(scope, name)) {
                     tx.putEntry(scope, name, from.entry(scope, name).orElseThrow());
                 }
             }

@@ -185,7 +185,7 @@ public final class RecoveryUpload {
                     RootKey.find(tx).orElseThrow(() -> Fault.ARGUMENTS_BAD.because("the store " + name + " is empty")));
             for (TokenRow token : tx.tokens()) {
                 tx.entryNames(token.id()).stream()
-                        .filter(LostRows::needs)
+                        .filter(entry -> LostRows.needs(token.id(), entry))
                         .forEach(entry -> batch.add(new StoredEntry(
                                 token.id(), entry, tx.entry(token.id(), entry).orElseThrow())));
                 tx.forEachObject(token.id(), batch::add);

@@ -9,13 +9,15 @@ import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * A store that was restored for a rehearsal. It sends nothing to webhooks, anchors or places, whatever its configuration says. Its
  * mark is sealed for its own log, so that nobody can copy it into the real store and silence that.
  */
 final class TrialCopy {
-    private static final String ENTRY = "audit.trial";
+    private static final StoreEntry<byte[]> ENTRY = EntryKind.TRIAL_MARK.inStore();
 
     private TrialCopy() {}
 

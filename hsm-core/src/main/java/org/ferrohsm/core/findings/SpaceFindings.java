@@ -6,8 +6,9 @@ import java.nio.file.Path;
 import org.ferrohsm.core.admin.FindingOperations.Level;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreException;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /** The free space on the volume of a SQLite store. A database server watches its own. */
 public final class SpaceFindings {
@@ -15,7 +16,7 @@ public final class SpaceFindings {
     private static final long ENOUGH = 10_240 * MIB;
     private static final long NEARLY_NONE = MIB / 4;
     private static final int PROBE_BYTES = 16 * 1024;
-    private static final String PROBE = "audit.probe";
+    private static final StoreEntry<byte[]> PROBE = EntryKind.SPACE_PROBE.inStore();
 
     private SpaceFindings() {}
 
@@ -67,8 +68,8 @@ public final class SpaceFindings {
         }
         try {
             return runtime.store().write(tx -> {
-                tx.putEntry(Scopes.STORE, PROBE, new byte[PROBE_BYTES]);
-                tx.removeEntry(Scopes.STORE, PROBE);
+                PROBE.put(tx, new byte[PROBE_BYTES]);
+                PROBE.remove(tx);
                 return false;
             });
         } catch (StoreException e) {

@@ -134,7 +134,7 @@ public final class Administration {
         PolicyDocument policy = PolicyReader.read(text);
         state.put(
                 tx,
-                Governance.POLICY,
+                state.policy(),
                 text,
                 ErasedTokens.hint(policy, governance.slots().initialisation(tx, state.token())));
         for (RequestRecord open : governance.requestStore().all(tx, state)) {
@@ -348,7 +348,7 @@ public final class Administration {
     public People voters(UUID token) {
         return read(
                         token,
-                        (tx, state) -> state.hint(Governance.POLICY).isPresent()
+                        (tx, state) -> state.hint(state.policy()).isPresent()
                                 ? Governance.people(tx, state)
                                 : governance.requestStore().all(tx, state).stream()
                                         .filter(record ->
@@ -364,7 +364,7 @@ public final class Administration {
     private static People voters(StoreReader tx, GovernanceState state, RequestRecord record) {
         People enrolled = Governance.people(tx, state);
         if (record.request().subject().operation() != GovernedOperation.CHANGE
-                || state.hint(Governance.POLICY).isPresent()) {
+                || state.hint(state.policy()).isPresent()) {
             return enrolled;
         }
         return ChangeRows.text(tx, state, record.request().id())

@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.governance;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +16,9 @@ import org.ferrohsm.core.governance.change.PastChange;
 import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,68 +26,67 @@ import org.jspecify.annotations.Nullable;
  * it has its request's digest.
  */
 final class ChangeRows {
-    private static final String TEXT = "change/text/";
-    private static final String REQUEST = "change/request/";
-    private static final String PAST = "change/past/";
-    private static final String COUNT = "change/count";
+    private static final EntryCodec<UUID> ID =
+            EntryCodec.TEXT.map(UUID::toString, id -> Optional.of(UUID.fromString(id)));
+    private static final EntryCodec<PastChange> PAST = EntryCodec.cbor(PastChange::encode, PastChange::decode);
 
     private ChangeRows() {}
 
     static Optional<byte[]> text(StoreReader tx, GovernanceState state, UUID request) {
-        return state.beside(tx, TEXT + request);
+        return state.beside(tx, textEntry(state, request));
     }
 
     /** Keeps a text beside the request that a refusal waits for, if it names one. */
     static void keep(StoreWriter tx, GovernanceState state, HsmException refusal, ChangeText change) {
         UUID request = refusal.request();
         if (request != null && text(tx, state, request).isEmpty()) {
-            state.putBeside(tx, TEXT + request, change.encode());
-            state.putBeside(tx, lastRequest(change), request.toString().getBytes(StandardCharsets.US_ASCII));
+            state.putBeside(tx, textEntry(state, request), change.encode());
+            state.putBeside(tx, requestEntry(state, change.digest()), request);
         }
     }
 
     /** Keeps the list of files beside a new request, if it is about one. */
     static void keepFiles(StoreWriter tx, GovernanceState state, Request request, @Nullable Batch batch) {
         if (batch != null && FileList.isSubjectOf(request)) {
-            state.putBeside(tx, TEXT + request.id(), batch.text());
+            state.putBeside(tx, textEntry(state, request.id()), batch.text());
         }
     }
 
     /** Anybody who may ask could otherwise fill the store with long lists. */
     static void dropUndecidedFiles(StoreWriter tx, GovernanceState state, RequestRecord closed) {
         if (closed.votes().isEmpty() && FileList.isSubjectOf(closed.request())) {
-            state.removeBeside(tx, TEXT + closed.request().id());
+            textEntry(state, closed.request().id()).remove(tx);
         }
     }
 
     /** Removes what is kept beside a request that is over. A change that was made stays in the history. */
     static void forget(StoreWriter tx, GovernanceState state, UUID request) {
         text(tx, state, request).ifPresent(text -> {
-            String last = REQUEST + HexFormat.of().formatHex(ChangeText.digestOf(text));
-            if (state.beside(tx, last).map(ChangeRows::id).equals(Optional.of(request))) {
-                state.removeBeside(tx, last);
+            StoreEntry<UUID> last = requestEntry(state, ChangeText.digestOf(text));
+            if (state.beside(tx, last).equals(Optional.of(request))) {
+                last.remove(tx);
             }
-            state.removeBeside(tx, TEXT + request);
+            textEntry(state, request).remove(tx);
         });
     }
 
-    private static UUID id(byte[] row) {
-        return UUID.fromString(new String(row, StandardCharsets.US_ASCII));
+    private static StoreEntry<byte[]> textEntry(GovernanceState state, UUID request) {
+        return state.entry(EntryKind.CHANGE_TEXT, request).as(EntryCodec.EXACT_TEXT);
     }
 
     /** The newest request for this text, whoever asked. */
     static Optional<UUID> lastRequest(StoreReader tx, GovernanceState state, ChangeText change) {
-        return state.beside(tx, lastRequest(change)).map(ChangeRows::id);
+        return state.beside(tx, requestEntry(state, change.digest()));
     }
 
-    private static String lastRequest(ChangeText change) {
-        return REQUEST + HexFormat.of().formatHex(change.digest());
+    private static StoreEntry<UUID> requestEntry(GovernanceState state, byte[] digest) {
+        return state.entry(EntryKind.CHANGE_REQUEST, HexFormat.of().formatHex(digest))
+                .as(ID);
     }
 
     /** How many changes have been made. */
     static long count(StoreReader tx, GovernanceState state) {
-        return state.beside(tx, COUNT)
-                .map(row -> ByteBuffer.wrap(row).getLong())
+        return state.beside(tx, state.entry(EntryKind.CHANGE_COUNT).as(EntryCodec.NUMBER))
                 .orElse(0L);
     }
 
@@ -104,18 +104,17 @@ final class ChangeRows {
                 requester.account(),
                 approval.map(RequestRecord::approvedBy).orElse(List.of()),
                 change.encode());
-        state.putBeside(tx, PAST + number, past.encode());
-        state.putBeside(
-                tx, COUNT, ByteBuffer.allocate(Long.BYTES).putLong(number).array());
+        state.putBeside(tx, state.entry(EntryKind.PAST_CHANGE, number).as(PAST), past);
+        state.putBeside(tx, state.entry(EntryKind.CHANGE_COUNT).as(EntryCodec.NUMBER), number);
     }
 
     /** Newest first. */
     static List<PastChange> past(StoreReader tx, GovernanceState state, int limit) {
         return LongStream.iterate(count(tx, state), number -> number > 0, number -> number - 1)
                 .limit(limit)
-                .mapToObj(number -> state.beside(tx, PAST + number))
+                .mapToObj(number -> state.beside(
+                        tx, state.entry(EntryKind.PAST_CHANGE, number).as(PAST)))
                 .flatMap(Optional::stream)
-                .map(PastChange::decode)
                 .toList();
     }
 }

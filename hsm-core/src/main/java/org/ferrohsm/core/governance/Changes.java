@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.governance;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -38,11 +37,13 @@ import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.core.token.TokenKeys;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 import org.jspecify.annotations.Nullable;
 
 /** Requests and commits a change: one transaction spends the approval, and stores and records every step. */
 public final class Changes {
-    private static final String SEEN = "change/seen/";
 
     private final Governance governance;
     private final Administration administration;
@@ -94,9 +95,15 @@ public final class Changes {
         /** What earlier runs made or found. If one of these is gone, somebody has removed it on purpose. */
         public Set<String> seen() {
             return rows.state()
-                    .beside(rows.tx(), SEEN + rows.initialisation())
-                    .map(row -> new String(row, StandardCharsets.UTF_8).lines().collect(Collectors.toSet()))
+                    .beside(rows.tx(), seenEntry())
+                    .map(text -> text.lines().collect(Collectors.toSet()))
                     .orElse(Set.of());
+        }
+
+        private StoreEntry<String> seenEntry() {
+            return rows.state()
+                    .entry(EntryKind.CHANGE_SEEN, rows.initialisation())
+                    .as(EntryCodec.TEXT);
         }
 
         /** The newest request for exactly this change, unless it has run out of time. */
@@ -151,8 +158,7 @@ public final class Changes {
 
         public void remember(Set<String> seen) {
             if (!seen.equals(state.seen())) {
-                byte[] row = String.join("\n", new TreeSet<>(seen)).getBytes(StandardCharsets.UTF_8);
-                governanceState.putBeside(tx, SEEN + state.rows.initialisation(), row);
+                governanceState.putBeside(tx, state.seenEntry(), String.join("\n", new TreeSet<>(seen)));
             }
         }
 

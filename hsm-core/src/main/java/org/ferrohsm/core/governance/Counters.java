@@ -21,6 +21,8 @@ import org.ferrohsm.core.token.HashTree;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * The counters of keys' uses under rules that limit them. A count belongs to a key's value, whichever object has it. It outlasts
@@ -28,9 +30,6 @@ import org.ferrohsm.store.api.StoreWriter;
  */
 final class Counters {
     private static final String PURPOSE = "ferrohsm-governance-counter-v1";
-
-    /** Begins the names of the rows in which books of the first format counted the uses of each object by itself. */
-    private static final String FIRST = "count/";
 
     private final List<Limited> all;
     private final int times;
@@ -97,7 +96,7 @@ final class Counters {
         SortedMap<byte[], byte[]> counts = HashTree.values();
         for (Limited each : all) {
             counts.put(each.name, each.count.plus(times).encode());
-            state.remove(tx, firstName(each.limit, each.key));
+            state.remove(tx, oldCount(state, each.limit, each.key));
         }
         state.count(tx, counts);
     }
@@ -122,7 +121,7 @@ final class Counters {
             state.count(tx, changed);
             return List.of();
         });
-        if (changed.size() + plan.rewrite(FIRST, redated) > 0) {
+        if (changed.size() + plan.rewrite(EntryKind.OLD_COUNT, "", redated) > 0) {
             plan.tell("the periods of limits that began in the future begin now, and keep their uses");
         }
     }
@@ -132,7 +131,7 @@ final class Counters {
     }
 
     private static Count now(StoreReader tx, GovernanceState state, UseLimit limit, HsmObject key, byte[] name) {
-        return Stream.of(state.count(tx, name), state.row(tx, firstName(limit, key)))
+        return Stream.of(state.count(tx, name), state.row(tx, oldCount(state, limit, key)))
                 .flatMap(Optional::stream)
                 .map(Count::decode)
                 .filter(count -> limit.per() == null
@@ -141,8 +140,11 @@ final class Counters {
                 .orElseGet(() -> new Count(state.moment(), 0));
     }
 
-    private static String firstName(UseLimit limit, HsmObject key) {
-        return FIRST + HexFormat.of().formatHex(name(limit, key.id().toString()));
+    /** The row in which a book of the first format counted the uses of one object. */
+    private static StoreEntry<byte[]> oldCount(GovernanceState state, UseLimit limit, HsmObject key) {
+        return state.entry(
+                EntryKind.OLD_COUNT,
+                HexFormat.of().formatHex(name(limit, key.id().toString())));
     }
 
     private static byte[] name(UseLimit limit, String key) {

@@ -15,6 +15,7 @@ import org.ferrohsm.core.admin.AuditOperations.RequestId;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.entry.EntryKind;
 
 /**
  * The requests that are over and were opened in archived records. Nothing is decided on them, but they have the approvers' signatures,
@@ -24,7 +25,6 @@ public record EndedRequests(Governance governance) {
     /** A program that waits for a request asks how it has ended. */
     private static final Duration STAY = Duration.ofHours(1);
 
-    private static final String ENTRY = "governance/" + RequestStore.ROW;
     private static final int PAGE_BYTES = 1 << 20;
     private static final Comparator<RequestId> ORDER =
             Comparator.comparing(RequestId::token).thenComparing(RequestId::request);
@@ -64,7 +64,7 @@ public record EndedRequests(Governance governance) {
                         .filter(state -> over(tx, state, id, before).isPresent())
                         .ifPresent(state -> {
                             ChangeRows.forget(tx, state, id.request());
-                            state.removeBeside(tx, RequestStore.ROW + id.request());
+                            state.entry(EntryKind.REQUEST, id.request()).remove(tx);
                         });
             }
             return true;
@@ -80,9 +80,7 @@ public record EndedRequests(Governance governance) {
 
     private static List<RequestId> ids(StoreReader tx, Optional<RequestId> after) {
         return tx.tokens().stream()
-                .flatMap(token -> tx.entryNames(token.id()).stream()
-                        .filter(name -> name.startsWith(ENTRY))
-                        .map(name -> name.substring(ENTRY.length()))
+                .flatMap(token -> EntryKind.REQUEST.in(token.id(), "").suffixes(tx).stream()
                         .filter(name -> name.matches("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"))
                         .map(name -> new RequestId(token.id(), UUID.fromString(name))))
                 .filter(id -> after.isEmpty() || ORDER.compare(id, after.get()) > 0)

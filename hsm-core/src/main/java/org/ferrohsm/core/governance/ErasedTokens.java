@@ -28,7 +28,7 @@ public record ErasedTokens(Slots slots, StateRoot stateRoot) {
 
     boolean includes(StoreReader tx, GovernanceState state, ActivePolicy activePolicy) {
         long initialisation = slots.initialisation(tx, state.token()).number();
-        boolean isErased = state.hint(Governance.POLICY)
+        boolean isErased = state.hint(state.policy())
                 .filter(hint -> hint.length == Long.BYTES)
                 .map(hint -> initialisation > ByteBuffer.wrap(hint).getLong())
                 .orElse(initialisation > 0

@@ -32,6 +32,8 @@ import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.EntryKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,8 +41,7 @@ import org.jspecify.annotations.Nullable;
  * transaction, and no result leaves before that commits.
  */
 public final class Governance {
-    static final String POLICY = "policy";
-    static final String PEOPLE = "people";
+    private static final EntryCodec<People> PEOPLE = EntryCodec.cbor(People::encode, People::decode);
 
     /** How often modules are asked about one operation, if its key or the policy keeps changing. */
     private static final int ATTEMPTS = 4;
@@ -260,7 +261,7 @@ public final class Governance {
                     .isEmpty()) {
                 throw Fault.FUNCTION_REJECTED.because("request " + request + " is closed");
             }
-            state.putBeside(tx, RequestStore.beside(request), use.encode());
+            state.putBeside(tx, RequestStore.savedUse(state, request), use);
             return true;
         });
     }
@@ -284,8 +285,8 @@ public final class Governance {
                         .filter(request -> request.getMostSignificantBits() == id
                                 || request.getMostSignificantBits() >>> Integer.SIZE == id)
                         .findFirst()
-                        .flatMap(request -> state.beside(tx, RequestStore.beside(request))
-                                .map(bytes -> new Kept(request, SavedUse.decode(bytes))))));
+                        .flatMap(request -> state.beside(tx, RequestStore.savedUse(state, request))
+                                .map(use -> new Kept(request, use)))));
     }
 
     private GovernanceState state(StoreReader tx, UUID token) {
@@ -344,7 +345,7 @@ public final class Governance {
 
     /** The policy in a book with its approvers, empty if none has been put in force yet. */
     static Optional<ActivePolicy> policy(StoreReader tx, GovernanceState state) {
-        return state.row(tx, POLICY)
+        return state.row(tx, state.policy())
                 .map(text ->
                         new ActivePolicy(StoredPolicies.read(text), text, Digests.ofPolicy(text), people(tx, state)));
     }
@@ -352,12 +353,12 @@ public final class Governance {
     /** Stores the approvers. What the removed keys have left behind goes with them, so that enrolling one again revives nothing. */
     static void putPeople(StoreWriter tx, GovernanceState state, People people) {
         PersonRows.removeLeaving(tx, state, people(tx, state), people);
-        state.put(tx, PEOPLE, people.encode(), new byte[0]);
+        state.put(tx, state.entry(EntryKind.PEOPLE).as(PEOPLE), people, new byte[0]);
     }
 
     static People people(StoreReader tx, GovernanceState state) {
         try {
-            return state.row(tx, PEOPLE).map(People::decode).orElse(People.NOBODY);
+            return state.row(tx, state.entry(EntryKind.PEOPLE).as(PEOPLE)).orElse(People.NOBODY);
         } catch (CborException e) {
             throw Fault.DEVICE_ERROR.because("the list of approvers is damaged", e);
         }

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.governance;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,10 +17,10 @@ import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.crypto.engine.RunningCall;
 import org.ferrohsm.sandbox.Outcome;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
 
 /** The modules of each token: their rows in its book, and the sandbox that runs them. */
 public final class Modules implements AutoCloseable {
-    private static final String ROW = "module/";
 
     private final Transactions store;
     private final Ledger ledger;
@@ -60,10 +59,11 @@ public final class Modules implements AutoCloseable {
         requireAll(policy, stored, given);
         stored.stream()
                 .filter(sha256 -> !policy.modules().containsKey(sha256))
-                .forEach(sha256 -> state.remove(tx, ROW + sha256));
+                .forEach(sha256 -> state.remove(tx, state.entry(EntryKind.POLICY_MODULE, sha256)));
         given.stream()
                 .filter(module -> !stored.contains(module.sha256()))
-                .forEach(module -> state.put(tx, ROW + module.sha256(), module.bytes(), new byte[0]));
+                .forEach(module -> state.put(
+                        tx, state.entry(EntryKind.POLICY_MODULE, module.sha256()), module.bytes(), new byte[0]));
     }
 
     private static void requireAll(PolicyDocument policy, Set<String> stored, List<ModuleCode> given) {
@@ -75,13 +75,7 @@ public final class Modules implements AutoCloseable {
     }
 
     private static Set<String> stored(GovernanceState state) {
-        Set<String> digests = new HashSet<>();
-        state.forEachDigest((name, digest) -> {
-            if (name.startsWith(ROW)) {
-                digests.add(name.substring(ROW.length()));
-            }
-        });
-        return digests;
+        return state.hints(EntryKind.POLICY_MODULE).keySet();
     }
 
     /** One decision by a module of the token's policy. Not to be called inside a transaction. */
@@ -97,7 +91,8 @@ public final class Modules implements AutoCloseable {
     }
 
     private byte[] code(UUID token, String sha256) {
-        return store.read(tx -> ledger.read(tx, token).flatMap(state -> state.row(tx, ROW + sha256)))
+        return store.read(tx -> ledger.read(tx, token)
+                        .flatMap(state -> state.row(tx, state.entry(EntryKind.POLICY_MODULE, sha256))))
                 .orElseThrow(() -> Consultation.changed("the policy"));
     }
 

@@ -10,7 +10,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -21,28 +20,27 @@ import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.core.governance.people.People;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
 
 /**
  * The governance rows that hold invitations and sign-ins. No approval guards them, because they give nobody a vote. A row's hint
  * lists the person and the keys that it is about, and it is removed with any of them.
  */
 public record PersonRows(Governance governance) {
-    static final String PREFIX = "person/";
+
     private static final int ID_BYTES = 16;
 
     /** The rows of a token in one transaction. */
     public record Rows(StoreReader tx, GovernanceState state) {
         public Optional<byte[]> get(String name) {
-            return state.row(tx, PREFIX + name);
+            return state.row(tx, state.entry(EntryKind.PERSON_ROW, name));
         }
 
         /** The rows whose names begin with {@code kind}, ordered by name. */
         public List<byte[]> all(String kind) {
-            Set<String> names = new TreeSet<>();
-            state.forEach((name, hint) -> names.add(name));
-            return names.stream()
-                    .filter(name -> name.startsWith(PREFIX + kind))
-                    .flatMap(name -> state.row(tx, name).stream())
+            return state.hints(EntryKind.PERSON_ROW).keySet().stream()
+                    .filter(name -> name.startsWith(kind))
+                    .flatMap(name -> get(name).stream())
                     .toList();
         }
 
@@ -73,12 +71,12 @@ public record PersonRows(Governance governance) {
         public void put(String name, byte[] content, String person, List<byte[]> keys) {
             ByteBuffer hint = ByteBuffer.allocate((1 + keys.size()) * ID_BYTES).put(idOf(person));
             keys.forEach(key -> hint.put(idOf(key)));
-            state.put(tx, PREFIX + name, content, hint.array());
+            state.put(tx, state.entry(EntryKind.PERSON_ROW, name), content, hint.array());
             changed = true;
         }
 
         public void remove(String name) {
-            state.remove(tx, PREFIX + name);
+            state.remove(tx, state.entry(EntryKind.PERSON_ROW, name));
             changed = true;
         }
 
@@ -120,10 +118,10 @@ public record PersonRows(Governance governance) {
     static void removeLeaving(StoreWriter tx, GovernanceState state, People before, People after) {
         Set<ByteBuffer> leaving = ids(before);
         leaving.removeAll(ids(after));
-        state.forEach((name, hint) -> {
-            for (int at = 0; name.startsWith(PREFIX) && at < hint.length; at += ID_BYTES) {
+        state.hints(EntryKind.PERSON_ROW).forEach((name, hint) -> {
+            for (int at = 0; at < hint.length; at += ID_BYTES) {
                 if (leaving.contains(ByteBuffer.wrap(hint, at, ID_BYTES))) {
-                    state.remove(tx, name);
+                    state.remove(tx, state.entry(EntryKind.PERSON_ROW, name));
                 }
             }
         });

@@ -11,8 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -37,6 +35,8 @@ import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.core.token.TokenKeys;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +47,6 @@ public final class Registry {
     /** Begins the names of the rows that have no secret, and stay for as long as the policy. */
     public static final String LASTING = "lasting/";
 
-    private static final String PREFIX = "service/";
     private static final int LONGEST_DESCRIPTION = 1000;
 
     private final Governance governance;
@@ -61,13 +60,13 @@ public final class Registry {
     /** The rows in one transaction. The hint of a row is the number of the token's initialisation. */
     public record Rows(StoreReader tx, GovernanceState state, long initialisation) {
         public Optional<byte[]> get(String name) {
-            return state.hint(inState(name))
+            return state.hint(entry(state, name))
                     .filter(hint -> name.startsWith(LASTING) || number(hint) == initialisation)
-                    .flatMap(hint -> state.row(tx, inState(name)));
+                    .flatMap(hint -> state.row(tx, entry(state, name)));
         }
 
         public boolean hasPolicy() {
-            return state.hint(Governance.POLICY).isPresent();
+            return state.hint(state.policy()).isPresent();
         }
 
         /** The policy in force. */
@@ -83,13 +82,12 @@ public final class Registry {
 
         /** The rows whose names begin with {@code kind}, ordered by name. */
         public List<byte[]> all(String kind) {
-            Set<String> names = new TreeSet<>();
-            state.forEach((name, hint) -> {
-                if (name.startsWith(inState(kind))) {
-                    names.add(kind + name.substring(inState(kind).length()));
-                }
-            });
-            return names.stream().flatMap(name -> get(name).stream()).toList();
+            boolean isLasting = kind.startsWith(LASTING);
+            return state.hints(isLasting ? EntryKind.LASTING_ROW : EntryKind.SERVICE_ROW).keySet().stream()
+                    .map(id -> isLasting ? LASTING + id : id)
+                    .filter(name -> name.startsWith(kind))
+                    .flatMap(name -> get(name).stream())
+                    .toList();
         }
     }
 
@@ -297,17 +295,17 @@ public final class Registry {
     }
 
     static void write(StoreWriter tx, Rows rows, Change change) {
-        rows.state.forEach((name, hint) -> {
-            if (name.startsWith(PREFIX) && number(hint) != rows.initialisation) {
-                rows.state.remove(tx, name);
+        rows.state.hints(EntryKind.SERVICE_ROW).forEach((name, hint) -> {
+            if (number(hint) != rows.initialisation) {
+                rows.state.remove(tx, rows.state.entry(EntryKind.SERVICE_ROW, name));
             }
         });
         // Rows have the keys of issuers and the shares of a dealing, and change too rarely to tell which do.
-        if (rows.state.hint(PREFIX + change.row).isPresent()) {
+        if (rows.state.hint(rows.state.entry(EntryKind.SERVICE_ROW, change.row)).isPresent()) {
             tx.erasesSecret();
         }
         if (change.content == null) {
-            rows.state.remove(tx, inState(change.row));
+            rows.state.remove(tx, entry(rows.state, change.row));
         } else {
             put(tx, rows, change.row, change.content);
         }
@@ -318,13 +316,15 @@ public final class Registry {
     static void put(StoreWriter tx, Rows rows, String name, byte[] content) {
         rows.state.put(
                 tx,
-                inState(name),
+                entry(rows.state, name),
                 content,
                 ByteBuffer.allocate(Long.BYTES).putLong(rows.initialisation).array());
     }
 
-    private static String inState(String name) {
-        return name.startsWith(LASTING) ? name : PREFIX + name;
+    static StoreEntry<byte[]> entry(GovernanceState state, String name) {
+        return name.startsWith(LASTING)
+                ? state.entry(EntryKind.LASTING_ROW, name.substring(LASTING.length()))
+                : state.entry(EntryKind.SERVICE_ROW, name);
     }
 
     private static long number(byte[] hint) {

@@ -37,12 +37,17 @@ import org.ferrohsm.core.token.Identities;
 import org.ferrohsm.core.token.RemoteCall;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 import org.jspecify.annotations.Nullable;
 
 /** The open requests of a token. Everything happens inside the caller's transaction, on its book. */
 final class RequestStore {
-    static final String ROW = "request/";
-    private static final String RESULT = "result/";
+    private static final EntryCodec<RequestRecord> RECORD =
+            EntryCodec.cbor(RequestRecord::encode, RequestStore::decode);
+    private static final EntryCodec<SavedUse> USE = EntryCodec.cbor(SavedUse::encode, SavedUse::decode);
+
     /** The detail by which records of an emergency are found; it says whose approval was missing. */
     private static final String BREAK_GLASS = "break-glass";
 
@@ -68,14 +73,10 @@ final class RequestStore {
     /** The open request for exactly this, empty if there is none. */
     Optional<RequestRecord> open(StoreReader tx, GovernanceState state, Subject subject) {
         byte[] wanted = subject.hash();
-        List<String> candidates = new ArrayList<>();
-        state.forEach((name, hint) -> {
-            if (name.startsWith(ROW) && Arrays.equals(hint, Arrays.copyOf(wanted, HINT))) {
-                candidates.add(name);
-            }
-        });
-        return candidates.stream()
-                .map(name -> decode(state.row(tx, name).orElseThrow()))
+        byte[] hint = Arrays.copyOf(wanted, HINT);
+        return state.hints(EntryKind.REQUEST).entrySet().stream()
+                .filter(row -> Arrays.equals(row.getValue(), hint))
+                .map(row -> state.row(tx, entry(state, row.getKey())).orElseThrow())
                 .filter(record -> Arrays.equals(record.request().subject().hash(), wanted))
                 .findFirst();
     }
@@ -84,15 +85,13 @@ final class RequestStore {
     List<RequestRecord> all(StoreReader tx, GovernanceState state) {
         Map<ByteBuffer, RequestRecord> before = seen.getOrDefault(state.token(), Map.of());
         Map<ByteBuffer, RequestRecord> now = new LinkedHashMap<>();
-        state.forEachDigest((name, digest) -> {
-            if (name.startsWith(ROW)) {
-                now.put(
+        state.forEachDigest(
+                EntryKind.REQUEST,
+                (id, digest) -> now.put(
                         digest,
                         Objects.requireNonNullElseGet(
                                 before.get(digest),
-                                () -> decode(state.row(tx, name).orElseThrow())));
-            }
-        });
+                                () -> state.row(tx, entry(state, id)).orElseThrow())));
         seen.put(state.token(), now);
         List<RequestRecord> all = new ArrayList<>(now.values());
         all.sort(java.util.Comparator.comparingLong(record -> record.request().opened()));
@@ -101,18 +100,15 @@ final class RequestStore {
 
     /** A request, open or over. */
     Optional<RequestRecord> find(StoreReader tx, GovernanceState state, UUID id) {
-        Optional<byte[]> row = state.row(tx, ROW + id);
-        if (row.isPresent()) {
-            return row.map(RequestStore::decode);
-        }
-        return state.retired(tx, ROW + id).map(bytes -> {
-            RequestRecord record = decode(bytes);
-            if (!record.state().isOver()) {
-                throw Fault.DEVICE_ERROR.because(
-                        "request " + id + " has been put back to an earlier state: the store has been changed");
-            }
-            return record;
-        });
+        StoreEntry<RequestRecord> entry = entry(state, id);
+        return state.row(tx, entry)
+                .or(() -> state.beside(tx, entry).map(record -> {
+                    if (!record.state().isOver()) {
+                        throw Fault.DEVICE_ERROR.because(
+                                "request " + id + " has been put back to an earlier state: the store has been changed");
+                    }
+                    return record;
+                }));
     }
 
     /** Opens a request. */
@@ -332,24 +328,25 @@ final class RequestStore {
         end(tx, state, record, RequestState.Event.EXPIRY, why, events);
     }
 
-    /** The name of what is kept beside a request until it is over. */
-    static String beside(UUID request) {
-        return RESULT + request;
+    /** The entry with the use that waits for a request. It is removed when the request is over. */
+    static StoreEntry<SavedUse> savedUse(GovernanceState state, UUID request) {
+        return state.entry(EntryKind.REQUEST_RESULT, request).as(USE);
+    }
+
+    private static StoreEntry<RequestRecord> entry(GovernanceState state, Object id) {
+        return state.entry(EntryKind.REQUEST, id).as(RECORD);
     }
 
     private static void put(StoreWriter tx, GovernanceState state, RequestRecord record) {
-        String name = ROW + record.request().id();
+        StoreEntry<RequestRecord> entry = entry(state, record.request().id());
         if (record.state().isOver()) {
-            state.retire(tx, name, record.encode());
-            state.removeBeside(tx, beside(record.request().id()));
+            state.retire(tx, entry, record);
+            savedUse(state, record.request().id()).remove(tx);
             ChangeRows.dropUndecidedFiles(tx, state, record);
             StaleRequests.forget(tx, state, record.request());
         } else {
             state.put(
-                    tx,
-                    name,
-                    record.encode(),
-                    Arrays.copyOf(record.request().subject().hash(), HINT));
+                    tx, entry, record, Arrays.copyOf(record.request().subject().hash(), HINT));
         }
     }
 

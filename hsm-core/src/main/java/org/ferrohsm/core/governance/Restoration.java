@@ -40,7 +40,7 @@ public final class Restoration {
 
     /** Ends the days in which a restore spares votes, which a time that is set back would begin again. */
     static void forget(StoreWriter tx, GovernanceState state) {
-        state.remove(tx, TIME);
+        state.remove(tx, Registry.entry(state, TIME));
     }
 
     /** When a token was last restored, by its own time. */
@@ -67,7 +67,11 @@ public final class Restoration {
             audit.append(tx, event.token(token).build());
             return;
         }
-        state.put(tx, TIME, ByteBuffer.allocate(Long.BYTES).putLong(state.now()).array(), new byte[0]);
+        state.put(
+                tx,
+                Registry.entry(state, TIME),
+                ByteBuffer.allocate(Long.BYTES).putLong(state.now()).array(),
+                new byte[0]);
         List<RequestRecord> open = requestStore.all(tx, state);
         for (RequestRecord each : open) {
             // The log that told of these requests has ended, so no record ends them in this one.

@@ -14,6 +14,7 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.core.token.TokenKeys;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
 import org.jspecify.annotations.Nullable;
 
 /** Changes several rows of the {@link Registry} at once. They hold no secret, so their old versions need no erasing. */
@@ -21,12 +22,12 @@ public record RowUpdates(Governance governance, Slots slots) {
     /**
      * One change.
      *
-     * @param beside rows that are sealed but not in the book, so that there can be any number of them
+     * @param issued the records of certificates, by their ids. They are not in the book, so that there can be any number of them
      * @param action what a policy's administration must approve, with a description that states the whole change; null for nothing
      */
     public record Update(
             Map<String, byte[]> rows,
-            Map<String, byte[]> beside,
+            Map<String, byte[]> issued,
             AuditEvent.Builder event,
             @Nullable GovernedAction action) {}
 
@@ -65,7 +66,8 @@ public record RowUpdates(Governance governance, Slots slots) {
     private static Governance.Work work(Registry.Rows rows, Update update) {
         return writer -> {
             update.rows.forEach((name, content) -> Registry.put(writer, rows, name, content));
-            update.beside.forEach((name, content) -> rows.state().putBeside(writer, name, content));
+            update.issued.forEach((id, content) ->
+                    rows.state().putBeside(writer, rows.state().entry(EntryKind.ISSUED, id), content));
             return List.of(update.event);
         };
     }

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.governance;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,10 +20,14 @@ import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /** Closes the requests that can have no effect any more, so that nobody votes on them. */
 public record StaleRequests(Governance governance) {
-    private static final String LAST_JOB = "job/";
+    private static final EntryCodec<JobOrigin> JOB =
+            EntryCodec.TEXT.map(JobOrigin::text, text -> Optional.of(new JobOrigin(text)));
 
     /** Why the requests for a key are void, unless they are for {@code revision} or a later one. */
     public record KeyChanged(long revision, String why) {
@@ -102,19 +105,21 @@ public record StaleRequests(Governance governance) {
                 && lastJob(tx, state, request)
                         .filter(job -> !job.text().equals(origin))
                         .isPresent()) {
-            state.putBeside(tx, LAST_JOB + request.id(), origin.getBytes(StandardCharsets.UTF_8));
+            state.putBeside(tx, lastJob(state, request), new JobOrigin(origin));
         }
     }
 
     private static Optional<JobOrigin> lastJob(StoreReader tx, GovernanceState state, Request request) {
         return RequestWording.origin(request)
-                .map(first -> state.beside(tx, LAST_JOB + request.id())
-                        .map(row -> new JobOrigin(new String(row, StandardCharsets.UTF_8)))
-                        .orElse(first));
+                .map(first -> state.beside(tx, lastJob(state, request)).orElse(first));
     }
 
     static void forget(StoreWriter tx, GovernanceState state, Request over) {
-        RequestWording.origin(over).ifPresent(job -> state.removeBeside(tx, LAST_JOB + over.id()));
+        RequestWording.origin(over).ifPresent(job -> lastJob(state, over).remove(tx));
+    }
+
+    private static StoreEntry<JobOrigin> lastJob(GovernanceState state, Request request) {
+        return state.entry(EntryKind.REQUEST_JOB, request.id()).as(JOB);
     }
 
     private void end(

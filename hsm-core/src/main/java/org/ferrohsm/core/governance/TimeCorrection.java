@@ -11,6 +11,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.ferrohsm.core.governance.ledger.GovernanceState;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * The plan for setting a token's time back, to which each kind of row that holds a time adds its part. Nothing is written while it is
@@ -102,17 +104,18 @@ public final class TimeCorrection {
         });
     }
 
-    /** Changes each row of the book whose name begins with {@code prefix}, and returns how many that makes different. */
-    int rewrite(String prefix, UnaryOperator<byte[]> change) {
+    /** Changes each row of a kind whose id begins with {@code prefix}, and returns how many that makes different. */
+    int rewrite(EntryKind kind, String prefix, UnaryOperator<byte[]> change) {
         int before = writes.size();
         GovernanceState state = rows.state();
-        state.forEach((name, hint) -> {
-            if (name.startsWith(prefix)) {
-                byte[] row = state.row(rows.tx(), name).orElseThrow();
+        state.hints(kind).forEach((id, hint) -> {
+            if (id.startsWith(prefix)) {
+                StoreEntry<byte[]> entry = state.entry(kind, id);
+                byte[] row = state.row(rows.tx(), entry).orElseThrow();
                 byte[] changed = change.apply(row);
                 if (!Arrays.equals(row, changed)) {
                     write(tx -> {
-                        state.put(tx, name, changed, hint);
+                        state.put(tx, entry, changed, hint);
                         return List.of();
                     });
                 }
@@ -123,7 +126,7 @@ public final class TimeCorrection {
 
     /** Changes each of the {@link PersonRows} of one kind. */
     public void rewritePersonRows(String kind, UnaryOperator<byte[]> change) {
-        rewrite(PersonRows.PREFIX + kind, change);
+        rewrite(EntryKind.PERSON_ROW, kind, change);
     }
 
     /** For example {@code 2027-03-01T09:30:00Z}. */

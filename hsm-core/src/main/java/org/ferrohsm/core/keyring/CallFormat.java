@@ -5,6 +5,7 @@ package org.ferrohsm.core.keyring;
 import java.util.function.Function;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.cbor.RowFields;
+import org.ferrohsm.store.entry.EntryCodec;
 
 /** The versions of the rows of kept calls (docs/spec/service.md). A row has the lowest that can hold it. */
 final class CallFormat {
@@ -16,13 +17,7 @@ final class CallFormat {
 
     private CallFormat() {}
 
-    static RecordFields begin(long version) {
-        RecordFields fields = new RecordFields();
-        fields.put(1, version);
-        return fields;
-    }
-
-    static <T> T decode(byte[] row, Function<RecordFields, T> decoder) {
-        return RowFields.decode(row, FIFTH, decoder);
+    static <T> EntryCodec<T> codec(Function<T, RecordFields> encoder, Function<RecordFields, T> decoder) {
+        return RowFields.codec(FIFTH, encoder, decoder);
     }
 }

@@ -14,12 +14,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ferrohsm.audit.cbor.CborWriter;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.cbor.RowFields;
 import org.ferrohsm.audit.record.AuditAction;
@@ -32,6 +30,9 @@ import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenStore;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /** The store entries with one client's kept calls. No approval depends on them. */
 final class CallStore {
@@ -43,6 +44,8 @@ final class CallStore {
     private static final int MAX_KEPT = 256;
     private static final int DIGEST_BYTES = 32;
     private static final byte[] NO_ROW = new byte[0];
+    private static final EntryCodec<List<Entry>> INDEX =
+            CallFormat.codec(CallStore::encodeIndex, fields -> RowFields.list(fields, 2, Entry::decode));
 
     /** A line of the index. {@code until} is set once the call is finished or its request is found closed. */
     record Entry(UUID id, UUID request, byte[] digest, boolean finished, long until, byte[] meaning) {
@@ -85,7 +88,8 @@ final class CallStore {
     private final Cache cache;
     private final Transactions store;
     private final UUID token;
-    private final String index;
+    private final String client;
+    private final StoreEntry<List<Entry>> index;
     private final PrivateRows sealer;
     private final long now;
 
@@ -94,7 +98,8 @@ final class CallStore {
         this.cache = caller.cache(Cache.class, Cache::new);
         this.store = access.store();
         this.token = access.token();
-        this.index = prefix(caller.client().name());
+        this.client = caller.client().name();
+        this.index = EntryKind.CALL_INDEX.in(token, client).as(INDEX);
         this.sealer = new PrivateRows(access.keys(), random);
         this.now = now;
     }
@@ -107,13 +112,11 @@ final class CallStore {
     }
 
     static void clear(StoreWriter tx, UUID token, String client) {
-        tx.entryNames(token).stream()
-                .filter(name -> name.startsWith(prefix(client)))
-                .forEach(name -> tx.removeEntry(token, name));
+        EntryKind.CALL_INDEX.in(token, client).removeByPrefix(tx);
     }
 
-    private static String prefix(String client) {
-        return "calls/" + client + "/";
+    private StoreEntry<StoredCall> row(UUID id) {
+        return EntryKind.KEPT_CALL.in(token, client + "/" + id).as(StoredCall.CODEC);
     }
 
     /** The index, after starting the last hour of calls whose request has closed, and removing those that are past it. */
@@ -156,7 +159,7 @@ final class CallStore {
      * @throws org.ferrohsm.core.fault.HsmException DATA_INVALID if the key has been used for another call
      */
     Place placeOf(String idempotencyKey, Supplier<StoredCall> call) {
-        String prefix = index + idempotencyKey + "\0";
+        String prefix = index.name() + idempotencyKey + "\0";
         Supplier<UUID> id = () -> new UUID(
                 half(prefix), half(prefix + HexFormat.of().formatHex(call.get().digest())));
         List<Entry> entries = cachedEntries();
@@ -180,7 +183,7 @@ final class CallStore {
         long revision = store.revision();
         Seen seen = cache.seen;
         if (seen.revision != revision) {
-            byte[] row = store.lookup(tx -> tx.entry(token, index)).orElse(NO_ROW);
+            byte[] row = store.lookup(index::stored).orElse(NO_ROW);
             seen = new Seen(revision, row, Arrays.equals(row, seen.row) ? seen.entries : decodeIndex(row));
             cache.seen = seen;
         }
@@ -199,7 +202,7 @@ final class CallStore {
     }
 
     Optional<StoredCall> get(UUID id) {
-        return store.read(tx -> tx.entry(token, index + id)).map(row -> decode(index + id, row, StoredCall::decode));
+        return store.read(tx -> row(id).get(tx, sealer));
     }
 
     void put(UUID id, UUID request, StoredCall call) {
@@ -211,7 +214,7 @@ final class CallStore {
                 finished,
                 finished || request.equals(NO_REQUEST) ? now + KEEP_MILLIS : UNDECIDED,
                 call.meaning());
-        byte[] sealed = sealer.seal(index + id, call.encode());
+
         store.write(tx -> {
             List<Entry> before = entries(tx);
             // Another node may have just kept the result, or planned the same new key.
@@ -221,7 +224,7 @@ final class CallStore {
                             && (each.finished || (!finished && request.equals(NO_REQUEST))))) {
                 return before;
             }
-            tx.putEntry(token, index + id, sealed);
+            row(id).put(tx, sealer, call);
             return write(tx, Stream.concat(Stream.of(entry), before.stream().filter(each -> !each.id.equals(id))));
         });
     }
@@ -238,20 +241,20 @@ final class CallStore {
 
     /** The size of a call's row. */
     long bytes(Entry entry) {
-        return store.read(tx -> tx.entry(token, index + entry.id)).orElse(NO_ROW).length;
+        return store.read(row(entry.id)::stored).orElse(NO_ROW).length;
     }
 
     /** Removes a call's row. Its line in the index stays, and with it a denial. */
     void dropData(Entry entry) {
         store.write(tx -> {
-            tx.removeEntry(token, index + entry.id);
+            row(entry.id).remove(tx);
             return true;
         });
     }
 
     void remove(Entry entry) {
         store.write(tx -> {
-            tx.removeEntry(token, index + entry.id);
+            row(entry.id).remove(tx);
             return write(tx, entries(tx).stream().filter(each -> !each.id.equals(entry.id)));
         });
     }
@@ -275,25 +278,25 @@ final class CallStore {
                 kept.add(entry);
                 results += entry.hasAsked() ? 0 : 1;
             } else {
-                tx.removeEntry(token, index + entry.id);
+                row(entry.id).remove(tx);
             }
         }
-        RecordFields fields = CallFormat.begin(
-                kept.stream().anyMatch(each -> each.meaning.length > 0) ? CallFormat.SECOND : CallFormat.FIRST);
-        RowFields.putList(fields, 2, kept, Entry::encode);
-        tx.putEntry(token, index, sealer.seal(index, CborWriter.encode(fields.dictionary())));
+        index.put(tx, sealer, kept);
         return kept;
     }
 
+    private static RecordFields encodeIndex(List<Entry> kept) {
+        RecordFields fields = RowFields.begin(
+                kept.stream().anyMatch(each -> each.meaning.length > 0) ? CallFormat.SECOND : CallFormat.FIRST);
+        RowFields.putList(fields, 2, kept, Entry::encode);
+        return fields;
+    }
+
     private List<Entry> entries(StoreReader tx) {
-        return decodeIndex(tx.entry(token, index).orElse(NO_ROW));
+        return decodeIndex(index.stored(tx).orElse(NO_ROW));
     }
 
     private List<Entry> decodeIndex(byte[] row) {
-        return row.length == 0 ? List.of() : decode(index, row, fields -> RowFields.list(fields, 2, Entry::decode));
-    }
-
-    private <T> T decode(String name, byte[] row, Function<RecordFields, T> decoder) {
-        return CallFormat.decode(sealer.open(name, row), decoder);
+        return row.length == 0 ? List.of() : index.open(row, sealer).orElseThrow();
     }
 }

@@ -14,6 +14,8 @@ import org.ferrohsm.core.access.ClientCall;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.token.PrivateRows;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /** Vault's {@code deletion_allowed}. Its entry names a version, so it never applies to a later key with the same label. */
 public record DeletionGuard(Gate gate, AuditLog audit, SecureRandom random) {
@@ -31,7 +33,7 @@ public record DeletionGuard(Gate gate, AuditLog audit, SecureRandom random) {
         }
         caller.require(Right.DESTROY);
         ClientKeyVersion key = VersionedKey.require(caller, label).newest();
-        String entry = entry(caller, label);
+        StoreEntry<byte[]> entry = entry(caller, label);
         AuditEvent event = gate.event(caller.session(), AuditAction.OBJECT_CHANGE)
                 .object(key.id(), key.revision())
                 .detail("label", label)
@@ -39,9 +41,9 @@ public record DeletionGuard(Gate gate, AuditLog audit, SecureRandom random) {
                 .build();
         caller.session().access().store().write(tx -> {
             if (allowed) {
-                tx.putEntry(caller.token(), entry, RecordFields.bytes(key.id()));
+                entry.put(tx, RecordFields.bytes(key.id()));
             } else {
-                tx.removeEntry(caller.token(), entry);
+                entry.remove(tx);
             }
             return audit.append(tx, event);
         });
@@ -50,22 +52,22 @@ public record DeletionGuard(Gate gate, AuditLog audit, SecureRandom random) {
     void forgetIfGone(ClientCall caller, String label) {
         if (stored(caller, label).isPresent()
                 && VersionedKey.find(caller, label).isEmpty()) {
-            String entry = entry(caller, label);
+            StoreEntry<byte[]> entry = entry(caller, label);
             caller.session().access().store().write(tx -> {
-                tx.removeEntry(caller.token(), entry);
+                entry.remove(tx);
                 return true;
             });
         }
     }
 
     private Optional<byte[]> stored(ClientCall caller, String label) {
-        String entry = entry(caller, label);
-        return caller.session().access().store().read(tx -> tx.entry(caller.token(), entry));
+        return caller.session().access().store().read(entry(caller, label)::get);
     }
 
-    private String entry(ClientCall caller, String label) {
-        return "deletable/"
-                + new PrivateRows(caller.session().access().keys(), random)
-                        .fingerprint(("deletable/" + label).getBytes(StandardCharsets.UTF_8));
+    private static StoreEntry<byte[]> entry(ClientCall caller, String label) {
+        byte[] name = EntryKind.DELETABLE.entryName(label).getBytes(StandardCharsets.UTF_8);
+        return EntryKind.DELETABLE.in(
+                caller.token(),
+                PrivateRows.fingerprint(caller.session().access().keys(), name));
     }
 }

@@ -8,6 +8,9 @@ import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.ServiceOperations.CallResult;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.named.Change;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * Gives an AES key a new version after about 2^31 messages, half of what SP 800-38D section 8.3 allows with random nonces.
@@ -38,17 +41,11 @@ record EncryptionCounts(VersionedKeys versionedKeys) {
     }
 
     private static long add(ClientCall caller, ClientKeyVersion key) {
-        String entry = "encryptions/" + key.id();
+        StoreEntry<Long> entry =
+                EntryKind.ENCRYPTION_COUNT.in(caller.token(), key.id()).as(EntryCodec.NUMBER);
         return caller.session().access().store().write(tx -> {
-            long count = (1L << SAMPLE_BITS)
-                    + tx.entry(caller.token(), entry)
-                            .filter(stored -> stored.length == Long.BYTES)
-                            .map(stored -> ByteBuffer.wrap(stored).getLong())
-                            .orElse(0L);
-            tx.putEntry(
-                    caller.token(),
-                    entry,
-                    ByteBuffer.allocate(Long.BYTES).putLong(count).array());
+            long count = (1L << SAMPLE_BITS) + entry.get(tx).orElse(0L);
+            entry.put(tx, count);
             return count;
         });
     }

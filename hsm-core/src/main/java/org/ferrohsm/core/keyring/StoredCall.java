@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.ferrohsm.audit.cbor.CborWriter;
 import org.ferrohsm.audit.cbor.RecordFields;
+import org.ferrohsm.audit.cbor.RowFields;
 import org.ferrohsm.core.access.ClientCall;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.KeyRequest;
@@ -17,6 +17,7 @@ import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.approval.Digests;
 import org.ferrohsm.core.named.NamedKeys;
+import org.ferrohsm.store.entry.EntryCodec;
 
 /**
  * A call that waits for approval or, with its input removed, the result that it had.
@@ -32,6 +33,7 @@ record StoredCall(
         List<String> etags,
         Optional<UUID> exported,
         byte[] meaning) {
+    static final EntryCodec<StoredCall> CODEC = CallFormat.codec(StoredCall::fields, StoredCall::decode);
 
     private StoredCall(UUID key, KeyCall call) {
         this(key, call, Optional.empty(), List.of(), Optional.empty(), new byte[0]);
@@ -137,7 +139,11 @@ record StoredCall(
 
     /** The meaning is in the index. */
     byte[] encode() {
-        RecordFields fields = CallFormat.begin(format());
+        return fields().encode();
+    }
+
+    private RecordFields fields() {
+        RecordFields fields = RowFields.begin(format());
         fields.put(2, key);
         fields.put(3, call.operation().name());
         fields.put(4, call.key());
@@ -153,10 +159,10 @@ record StoredCall(
         });
         fields.put(13, etags.isEmpty() ? null : String.join(" ", etags));
         exported.ifPresent(id -> fields.put(14, id));
-        return CborWriter.encode(fields.dictionary());
+        return fields;
     }
 
-    static StoredCall decode(RecordFields fields) {
+    private static StoredCall decode(RecordFields fields) {
         KeyCall call = new KeyCall(
                 Right.valueOf(fields.text(3)),
                 fields.text(4),

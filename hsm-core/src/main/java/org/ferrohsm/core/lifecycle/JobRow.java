@@ -5,17 +5,20 @@ package org.ferrohsm.core.lifecycle;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.ferrohsm.audit.cbor.CborWriter;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.cbor.RowFields;
 import org.ferrohsm.core.admin.KeyOperations.Job;
 import org.ferrohsm.core.admin.KeyOperations.JobKind;
 import org.ferrohsm.core.admin.KeyOperations.JobOrder;
 import org.ferrohsm.core.admin.KeyOperations.JobState;
+import org.ferrohsm.store.entry.EntryCodec;
 import org.jspecify.annotations.Nullable;
 
 /** A job as it is stored. {@code cursor} is the position of the last object that it has examined, and {@code next} the object after it. */
 record JobRow(Job job, long cursor, @Nullable UUID next) {
+    static final EntryCodec<List<JobRow>> CODEC =
+            RowFields.codec(1, JobRow::encode, fields -> RowFields.list(fields, 2, JobRow::of));
+
     boolean isFinished() {
         return job.state() == JobState.DONE || job.state() == JobState.CANCELLED;
     }
@@ -48,14 +51,10 @@ record JobRow(Job job, long cursor, @Nullable UUID next) {
                 following);
     }
 
-    static byte[] encode(List<JobRow> rows) {
+    private static RecordFields encode(List<JobRow> rows) {
         RecordFields fields = RowFields.begin();
         RowFields.putList(fields, 2, rows, JobRow::fields);
-        return CborWriter.encode(fields.dictionary());
-    }
-
-    static List<JobRow> decode(byte[] bytes) {
-        return RowFields.decode(bytes, fields -> RowFields.list(fields, 2, JobRow::of));
+        return fields;
     }
 
     private RecordFields fields() {

@@ -23,6 +23,8 @@ import org.ferrohsm.core.token.PrivateRows;
 import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * The jobs of a token. Keys can only be opened after a login, so a client drives a job step by step. A step commits only if the
@@ -35,14 +37,16 @@ public final class Jobs {
     private final Session session;
     private final TokenAccess access;
     private final PrivateRows sealer;
-    private final String entry;
+    private final StoreEntry<List<JobRow>> entry;
 
     Jobs(Lifecycle lifecycle, Session session) {
         this.lifecycle = lifecycle;
         this.session = session;
         this.access = session.access();
         this.sealer = new PrivateRows(access.keys(), lifecycle.named().random());
-        this.entry = "lifecycle/jobs/" + sealer.keys().initialisation().number();
+        this.entry = EntryKind.JOBS
+                .in(access.token(), sealer.keys().initialisation().number())
+                .as(JobRow.CODEC);
     }
 
     public List<Job> list() {
@@ -203,12 +207,10 @@ public final class Jobs {
     }
 
     private List<JobRow> rows(StoreReader tx) {
-        return new ArrayList<>(tx.entry(access.token(), entry)
-                .map(bytes -> JobRow.decode(sealer.open(entry, bytes)))
-                .orElse(List.of()));
+        return new ArrayList<>(entry.get(tx, sealer).orElse(List.of()));
     }
 
     private void save(StoreWriter tx, List<JobRow> rows) {
-        tx.putEntry(access.token(), entry, sealer.seal(entry, JobRow.encode(rows)));
+        entry.put(tx, sealer, rows);
     }
 }

@@ -42,6 +42,7 @@ import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
 
 /** Lists and recovers the keys that a source has and a user's token lacks (docs/spec/recovery.md). */
 public record KeyRecovery(NamedKeys named, Session session, EventLog log, KeyBindings bindings, LostRows source) {
@@ -261,10 +262,7 @@ public record KeyRecovery(NamedKeys named, Session session, EventLog log, KeyBin
         bindings.addEarlier(tx, token(), key, bindingInSource(key));
         source.entries().read(entries -> {
             new OpenPgpRows(session, named.random()).recover(entries, tx, key);
-            String encryptions = "encryptions/" + key.id();
-            entries.entry(token(), encryptions)
-                    .filter(value -> tx.entry(token(), encryptions).isEmpty())
-                    .ifPresent(value -> tx.putEntry(token(), encryptions, value));
+            EntryKind.ENCRYPTION_COUNT.in(token(), key.id()).copyIfAbsent(entries, tx);
             return key;
         });
     }

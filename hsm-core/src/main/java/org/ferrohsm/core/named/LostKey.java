@@ -48,10 +48,11 @@ record LostKey(
         TokenAccess access = recovery.session().access();
         TokenKeys keys = access.keys();
         KeyHistory log = KeyHistory.read(recovery.log(), access.token(), found.id());
-        Optional<Last> here = access.store().read(tx -> DestroyedKeys.find(tx, keys, found));
+        Optional<Last> here = access.store()
+                .read(tx -> DestroyedKeys.find(tx, keys, found, recovery.named().random()));
         Optional<Last> there = recovery.source()
                 .entries()
-                .read(tx -> DestroyedKeys.find(tx, keys, found))
+                .read(tx -> DestroyedKeys.find(tx, keys, found, recovery.named().random()))
                 .filter(last -> last.version() >= found.version());
         long version = there.map(Last::version).orElse(found.version());
         boolean isForeign =

@@ -11,18 +11,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.token.DestroyedKeys;
-import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.store.Stores;
 import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.TokenRow;
 import org.ferrohsm.store.api.TokenStore;
+import org.ferrohsm.store.entry.EntryKind;
 
 /** The rows of one token that a backup or an old store has, and the running store lacks. Nothing in them is trusted yet. */
 public final class LostRows {
-    /** The entries that say something of a key and outlast it. */
-    private static final List<String> ENTRIES = List.of("key/", "openpgp/", "encryptions/", DestroyedKeys.PREFIX);
 
     private static final long MOST_BYTES = 128L << 20;
     private static final int OVERHEAD = 256;
@@ -44,8 +41,10 @@ public final class LostRows {
     }
 
     /** Whether a recovery reads a token's entry. Every token has the one of its state, which shows that the source has it. */
-    public static boolean needs(String entry) {
-        return entry.equals(StateRoot.ENTRY) || ENTRIES.stream().anyMatch(entry::startsWith);
+    public static boolean needs(UUID token, String entry) {
+        return EntryKind.of(token, entry)
+                .filter(kind -> kind.backup() == EntryKind.Backup.RECOVERED)
+                .isPresent();
     }
 
     public UUID token() {
@@ -73,7 +72,7 @@ public final class LostRows {
     public void add(StoreReader running, UUID scope, String name, byte[] value) {
         hasToken |= scope.equals(token);
         if (scope.equals(token)
-                && needs(name)
+                && needs(token, name)
                 && !Arrays.equals(running.entry(token, name).orElse(null), value)) {
             count(value.length + OVERHEAD);
             unwritten.put(name, value);

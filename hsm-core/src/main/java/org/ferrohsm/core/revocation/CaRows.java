@@ -24,6 +24,7 @@ import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.RowUpdates.Planned;
 import org.ferrohsm.core.governance.RowUpdates.Update;
+import org.ferrohsm.store.entry.EntryKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -137,7 +138,7 @@ final class CaRows {
     /** A certificate's revocation, also if lists omit it. */
     Optional<Revocation> revocation(BigInteger serial) {
         return Optional.ofNullable(revoked().get(serial))
-                .or(() -> rows.state().beside(rows.tx(), omittedName(serial)).map(CaRows::decodeOmitted));
+                .or(() -> stored(omittedName(serial)).map(CaRows::decodeOmitted));
     }
 
     /** Moves revocations to rows of their own, which no list is made from. */
@@ -187,8 +188,7 @@ final class CaRows {
     }
 
     IssuedRow issued(long position) {
-        return IssuedRow.decode(rows.state()
-                .beside(rows.tx(), name(position))
+        return IssuedRow.decode(stored(name(position))
                 .orElseThrow(() -> Fault.DEVICE_ERROR.because(
                         "the record of an issued certificate is gone: restore the store from a backup")));
     }
@@ -198,9 +198,7 @@ final class CaRows {
     }
 
     private Optional<Long> position(BigInteger serial) {
-        return rows.state()
-                .beside(rows.tx(), name(serial))
-                .map(bytes -> ByteBuffer.wrap(bytes).getLong());
+        return stored(name(serial)).map(bytes -> ByteBuffer.wrap(bytes).getLong());
     }
 
     void add(CertificateFacts certificate) {
@@ -229,6 +227,10 @@ final class CaRows {
         return new Planned<>(result, Optional.of(new Update(changed, beside, event, action)));
     }
 
+    private Optional<byte[]> stored(String id) {
+        return rows.state().beside(rows.tx(), rows.state().entry(EntryKind.ISSUED, id));
+    }
+
     private String name(long position) {
         return prefix() + position;
     }
@@ -239,7 +241,7 @@ final class CaRows {
 
     /** An earlier release erases a token without removing these rows, so each initialisation has its own. */
     private String prefix() {
-        return "issued/" + rows.initialisation() + "/" + summary.id() + "/";
+        return rows.initialisation() + "/" + summary.id() + "/";
     }
 
     private static byte[] encode(SortedMap<BigInteger, Revocation> revocations) {

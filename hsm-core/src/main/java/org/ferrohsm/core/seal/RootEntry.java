@@ -13,7 +13,6 @@ import java.util.Optional;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.HmacSha256;
-import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreWriter;
 import org.jspecify.annotations.Nullable;
 
@@ -152,7 +151,7 @@ public final class RootEntry {
         if (!Arrays.equals(RootKey.find(tx).orElse(null), expected == null ? null : expected.bytes)) {
             return false;
         }
-        tx.putEntry(Scopes.STORE, RootKey.ENTRY, bytes);
+        RootKey.ENTRY.put(tx, bytes);
         if (expected != null) {
             tx.erasesSecret();
         }

@@ -15,15 +15,16 @@ import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.Hkdf;
 import org.ferrohsm.crypto.primitive.HmacSha256;
-import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.TokenStore;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 import org.jspecify.annotations.Nullable;
 
 /** A store's root key, which each of its seals wraps, and the keys derived from it. */
 public final class RootKey implements AutoCloseable {
-    /** The name of the {@link RootEntry} among the store's own entries. */
-    public static final String ENTRY = "root";
+    /** Holds the {@link RootEntry}. */
+    static final StoreEntry<byte[]> ENTRY = EntryKind.ROOT.inStore();
 
     private static final int LENGTH = 32;
     static final int FIRST_VERSION = 1;
@@ -65,7 +66,7 @@ public final class RootKey implements AutoCloseable {
         try (SealKey seal = source.loadOrCreate(random)) {
             return store.write(tx -> find(tx).orElseGet(() -> {
                 byte[] made = create(seal, random);
-                tx.putEntry(Scopes.STORE, ENTRY, made);
+                ENTRY.put(tx, made);
                 return made;
             }));
         }
@@ -192,7 +193,7 @@ public final class RootKey implements AutoCloseable {
 
     /** Like {@link #wrapped}, but empty for a new store. */
     public static Optional<byte[]> find(StoreReader reader) {
-        Optional<byte[]> entry = reader.entry(Scopes.STORE, ENTRY);
+        Optional<byte[]> entry = ENTRY.get(reader);
         if (entry.isEmpty() && (!reader.tokens().isEmpty() || reader.lastAudit().isPresent())) {
             throw Fault.DEVICE_ERROR.because(
                     "the store has tokens or audit records but its root key is gone: restore it from a backup");

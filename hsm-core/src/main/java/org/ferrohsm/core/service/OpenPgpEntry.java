@@ -9,13 +9,13 @@ import org.ferrohsm.core.openpgp.OpenPgpKey;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.PrivateRows;
 import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /** The entry of the store that has a key's OpenPGP certificate (docs/spec/signed-files.md). Its name needs a login. */
 public final class OpenPgpEntry {
     /** The domain of the digests that belong to certificates. */
     public static final String PURPOSE = "ferrohsm-approval-openpgp-v1";
-
-    private static final String PREFIX = "openpgp/";
 
     private OpenPgpEntry() {}
 
@@ -25,7 +25,8 @@ public final class OpenPgpEntry {
     }
 
     public static String name(Session session, byte[] publicKeyInfo) {
-        return PREFIX + PrivateRows.fingerprint(session.access().keys(), Digests.of(PURPOSE, publicKeyInfo));
+        return EntryKind.OPENPGP.entryName(
+                PrivateRows.fingerprint(session.access().keys(), Digests.of(PURPOSE, publicKeyInfo)));
     }
 
     /** The entry that is there if the certificate in that entry has ever had a subkey in the token. */
@@ -33,8 +34,11 @@ public final class OpenPgpEntry {
         return primary + "/subkeys";
     }
 
-    public static boolean isOne(String entry) {
-        return entry.startsWith(PREFIX);
+    /** The entry with a name that this class has returned. */
+    static StoreEntry<byte[]> named(Session session, String name) {
+        return EntryKind.OPENPGP.in(
+                session.access().token(),
+                name.substring(EntryKind.OPENPGP.entryName("").length()));
     }
 
     public static boolean exists(Session session, HsmObject key) {
@@ -45,9 +49,7 @@ public final class OpenPgpEntry {
         return OpenPgpKey.supports(KeyType.of(key.attributes())) && exists(session, subkeys(name(session, key)));
     }
 
-    private static boolean exists(Session session, String entry) {
-        return session.access()
-                .store()
-                .read(tx -> tx.entry(session.access().token(), entry).isPresent());
+    public static boolean exists(Session session, String entry) {
+        return session.access().store().read(named(session, entry)::exists);
     }
 }

@@ -4,8 +4,6 @@ package org.ferrohsm.core.service;
 
 import java.security.SecureRandom;
 import java.util.Optional;
-import java.util.UUID;
-import org.ferrohsm.audit.cbor.CborWriter;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.cbor.RowFields;
 import org.ferrohsm.core.ck.Cka;
@@ -15,38 +13,46 @@ import org.ferrohsm.core.token.PrivateRows;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /** Reads and writes the entries that {@link OpenPgpEntry} names. */
 public record OpenPgpRows(Session session, SecureRandom random) {
     private static final long SUBKEY_FORMAT = 2;
+    private static final EntryCodec<Row> CODEC = RowFields.codec(SUBKEY_FORMAT, Row::fields, Row::of);
 
     /** An entry has either a certificate, or the name of the entry that has it. */
     public record Row(byte[] encoded, Optional<String> primary) {
         public OpenPgpCertificate certificate() {
             return OpenPgpCertificate.stored(encoded);
         }
+
+        /** A row with neither is the mark of {@link OpenPgpEntry#subkeys}, which is never read. */
+        private RecordFields fields() {
+            RecordFields fields = primary.isPresent() ? RowFields.begin(SUBKEY_FORMAT) : RowFields.begin();
+            fields.put(2, encoded.length == 0 ? null : encoded);
+            fields.put(3, primary.orElse(null));
+            return fields;
+        }
+
+        private static Row of(RecordFields fields) {
+            Optional<String> primary = Optional.ofNullable(fields.optionalText(3));
+            return new Row(primary.isPresent() ? new byte[0] : fields.anyBytes(2), primary);
+        }
     }
 
     public Optional<Row> read(StoreReader tx, String entry) {
-        return tx.entry(token(), entry)
-                .map(value -> RowFields.decode(rows().open(entry, value), SUBKEY_FORMAT, fields -> {
-                    Optional<String> primary = Optional.ofNullable(fields.optionalText(3));
-                    return new Row(primary.isPresent() ? new byte[0] : fields.anyBytes(2), primary);
-                }));
+        return entry(entry).get(tx, rows());
     }
 
     public void put(StoreWriter tx, String entry, OpenPgpCertificate certificate) {
-        RecordFields row = RowFields.begin();
-        row.put(2, certificate.encoded());
-        put(tx, entry, row);
+        entry(entry).put(tx, rows(), new Row(certificate.encoded(), Optional.empty()));
     }
 
     /** Makes a key a subkey of the certificate in the entry {@code primary}. */
     public void link(StoreWriter tx, HsmObject subkey, String primary) {
-        RecordFields row = RowFields.begin(SUBKEY_FORMAT);
-        row.put(3, primary);
-        put(tx, OpenPgpEntry.name(session, subkey), row);
-        put(tx, OpenPgpEntry.subkeys(primary), RowFields.begin());
+        entry(OpenPgpEntry.name(session, subkey)).put(tx, rows(), new Row(new byte[0], Optional.of(primary)));
+        entry(OpenPgpEntry.subkeys(primary)).put(tx, rows(), new Row(new byte[0], Optional.empty()));
     }
 
     /**
@@ -60,12 +66,12 @@ public record OpenPgpRows(Session session, SecureRandom random) {
             return;
         }
         String primary = found.get().primary.orElse(own);
-        boolean hasOwn = tx.entry(token(), own).isPresent();
+        boolean hasOwn = entry(own).exists(tx);
         if (!hasOwn) {
-            copy(source, tx, primary);
+            entry(primary).copyIfAbsent(source, tx);
         }
         // The primary key has had subkeys, whether or not they come back.
-        copy(source, tx, OpenPgpEntry.subkeys(primary));
+        entry(OpenPgpEntry.subkeys(primary)).copyIfAbsent(source, tx);
         if (!hasOwn
                 && !primary.equals(own)
                 && read(tx, primary)
@@ -77,21 +83,11 @@ public record OpenPgpRows(Session session, SecureRandom random) {
         }
     }
 
-    private void copy(StoreReader source, StoreWriter tx, String entry) {
-        if (tx.entry(token(), entry).isEmpty()) {
-            source.entry(token(), entry).ifPresent(value -> tx.putEntry(token(), entry, value));
-        }
-    }
-
-    private void put(StoreWriter tx, String entry, RecordFields row) {
-        tx.putEntry(token(), entry, rows().seal(entry, CborWriter.encode(row.dictionary())));
+    private StoreEntry<Row> entry(String name) {
+        return OpenPgpEntry.named(session, name).as(CODEC);
     }
 
     private PrivateRows rows() {
         return new PrivateRows(session.access().keys(), random);
-    }
-
-    private UUID token() {
-        return session.access().token();
     }
 }

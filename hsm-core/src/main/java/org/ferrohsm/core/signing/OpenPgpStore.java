@@ -26,6 +26,7 @@ import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.store.api.ObjectPosition;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
 
 /**
  * The OpenPGP certificates of a token, as one session sees them (docs/spec/signed-files.md). Each is stored under its primary key, even
@@ -64,7 +65,7 @@ record OpenPgpStore(NamedKeys named, Session session) {
     }
 
     boolean hasSubkeys(OpenPgpKey primary) {
-        return read(tx -> tx.entry(token(), OpenPgpEntry.subkeys(name(primary))).isPresent());
+        return OpenPgpEntry.exists(session, OpenPgpEntry.subkeys(name(primary)));
     }
 
     /** The token's private keys for one key of a certificate, even those that the session may not use. */
@@ -119,7 +120,7 @@ record OpenPgpStore(NamedKeys named, Session session) {
 
     /** The same for all keys. */
     void watchAll() {
-        if (read(tx -> tx.entryNames(token()).stream().noneMatch(OpenPgpEntry::isOne))) {
+        if (read(EntryKind.OPENPGP.in(token(), "")::suffixes).isEmpty()) {
             return;
         }
         long position = 0;

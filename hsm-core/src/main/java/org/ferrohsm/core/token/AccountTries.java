@@ -2,13 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.token;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * The wrong tries at one PIN by each limited user of a daemon (docs/spec/seal.md, "Counters for a daemon's users"). They slow down and
@@ -47,30 +49,30 @@ record AccountTries(UUID token, Holder holder) {
         all.values().removeIf(each -> each.count == 0);
         StringBuilder lines = new StringBuilder();
         all.forEach((name, each) -> lines.append(name + " " + each.count + " " + each.failedAt + "\n"));
-        tx.putEntry(token, entry(), lines.toString().getBytes(StandardCharsets.UTF_8));
+        entry().put(tx, lines.toString());
     }
 
     /** Gives every account all its tries back. */
     void clear(StoreWriter tx) {
-        tx.removeEntry(token, entry());
+        entry().remove(tx);
     }
 
     private Map<String, Tries> read(StoreReader tx) {
         Map<String, Tries> all = new TreeMap<>();
-        new String(tx.entry(token, entry()).orElse(new byte[0]), StandardCharsets.UTF_8)
-                .lines()
-                .forEach(line -> {
-                    if (!line.matches("\\S+ [0-9]{1,9} [0-9]{1,18}")) {
-                        throw Fault.DEVICE_ERROR.because("the count of wrong PINs for " + holder
-                                + " is damaged: run `ferrohsm token reset-tries`");
-                    }
-                    String[] fields = line.split(" ", -1);
-                    all.put(fields[0], new Tries(Integer.parseInt(fields[1]), Long.parseLong(fields[2])));
-                });
+        entry().get(tx).orElse("").lines().forEach(line -> {
+            if (!line.matches("\\S+ [0-9]{1,9} [0-9]{1,18}")) {
+                throw Fault.DEVICE_ERROR.because(
+                        "the count of wrong PINs for " + holder + " is damaged: run `ferrohsm token reset-tries`");
+            }
+            String[] fields = line.split(" ", -1);
+            all.put(fields[0], new Tries(Integer.parseInt(fields[1]), Long.parseLong(fields[2])));
+        });
         return all;
     }
 
-    private String entry() {
-        return "tries/" + holder.role() + "/" + holder.name();
+    private StoreEntry<String> entry() {
+        return EntryKind.PIN_TRIES
+                .in(token, holder.role() + "/" + holder.name())
+                .as(EntryCodec.TEXT);
     }
 }

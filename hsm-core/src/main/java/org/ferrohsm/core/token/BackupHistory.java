@@ -12,16 +12,21 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.record.AuditEvent;
-import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /** The store's backups in order, so that the record of a destruction can say where the object survives (docs/spec/backup.md). */
 public final class BackupHistory {
-    private static final String NEWEST = "backups";
-    private static final String PACKED = "backups/packed";
+    private static final EntryCodec<Backup> CODEC = EntryCodec.binary(BackupHistory::encode, BackupHistory::decode);
+    private static final StoreEntry<Backup> NEWEST =
+            EntryKind.NEWEST_BACKUP.inStore().as(CODEC);
+    private static final StoreEntry<byte[]> PACKED = EntryKind.PACKED_BACKUPS.inStore();
     /** The newest with its own time, if a wrong clock has dated an earlier one after it. */
-    private static final String MADE = "backups/made";
+    private static final StoreEntry<Backup> MADE =
+            EntryKind.BACKUP.inStore("made").as(CODEC);
 
     private static final byte FORMAT = 1;
     private static final int MOST_NAMED = 20;
@@ -34,41 +39,29 @@ public final class BackupHistory {
 
     /** {@code time} must not be earlier than the backup's snapshot. */
     public static void add(StoreWriter tx, UUID id, long time) {
-        Backup last = read(tx, NEWEST).orElse(new Backup(0, 0, id));
-        byte[] entry = ByteBuffer.allocate(LENGTH)
-                .put(FORMAT)
-                .putInt(last.number + 1)
-                .putLong(Math.max(time, last.time))
-                .put(RecordFields.bytes(id))
-                .array();
-        tx.putEntry(Scopes.STORE, NEWEST, entry);
-        tx.putEntry(Scopes.STORE, name(last.number + 1), entry);
+        Backup last = NEWEST.get(tx).orElse(new Backup(0, 0, id));
+        Backup added = new Backup(last.number + 1, Math.max(time, last.time), id);
+        NEWEST.put(tx, added);
+        entry(added.number).put(tx, added);
         if (time < last.time) {
-            tx.putEntry(
-                    Scopes.STORE,
-                    MADE,
-                    ByteBuffer.wrap(entry.clone())
-                            .putLong(1 + Integer.BYTES, time)
-                            .array());
+            MADE.put(tx, new Backup(added.number, time, id));
         }
     }
 
     /** Moves the entries of all backups so far into one, so that their number does not grow. */
     public static void pack(StoreWriter tx) {
-        byte[] before = tx.entry(Scopes.STORE, PACKED).orElse(new byte[0]);
+        byte[] before = PACKED.get(tx).orElse(new byte[0]);
         int packed = before.length / LENGTH;
-        int newest = read(tx, NEWEST).map(Backup::number).orElse(0);
+        int newest = NEWEST.get(tx).map(Backup::number).orElse(0);
         if (newest <= packed || newest > MOST_PACKED || isOfLaterRelease(before)) {
             return;
         }
         ByteBuffer all = ByteBuffer.allocate(newest * LENGTH).put(before, 0, packed * LENGTH);
         for (int number = packed + 1; number <= newest; number++) {
-            all.put(tx.entry(Scopes.STORE, name(number))
-                    .filter(entry -> entry.length == LENGTH && entry[0] == FORMAT)
-                    .orElse(new byte[LENGTH]));
-            tx.removeEntry(Scopes.STORE, name(number));
+            all.put(entry(number).get(tx).map(BackupHistory::encode).orElse(new byte[LENGTH]));
+            entry(number).remove(tx);
         }
-        tx.putEntry(Scopes.STORE, PACKED, all.array());
+        PACKED.put(tx, all.array());
     }
 
     /** The first byte is the first entry's format, or 0 if that entry was damaged. */
@@ -78,15 +71,15 @@ public final class BackupHistory {
 
     /** When the last backup was made, or the one that the store was restored from. */
     public static Optional<Long> newest(StoreReader tx) {
-        return read(tx, NEWEST)
+        return NEWEST.get(tx)
                 .map(newest ->
-                        read(tx, MADE).filter(made -> made.id.equals(newest.id)).orElse(newest).time);
+                        MADE.get(tx).filter(made -> made.id.equals(newest.id)).orElse(newest).time);
     }
 
     /** Adds the oldest backup that has the object to the record. For an object of unknown age, that is the first backup. */
     static void addOldest(StoreReader tx, UUID object, AuditEvent.Builder event) {
         long created = Identities.created(object).orElse(0L);
-        read(tx, NEWEST)
+        NEWEST.get(tx)
                 .filter(newest -> newest.time >= created)
                 .map(newest -> firstSince(tx, created, newest))
                 .ifPresent(oldest ->
@@ -96,7 +89,7 @@ public final class BackupHistory {
     /** The backups that have an object, oldest first. After the first twenty, the rest are only counted. */
     public static List<String> having(StoreReader tx, UUID object) {
         long created = Identities.created(object).orElse(0L);
-        Optional<Backup> newest = read(tx, NEWEST).filter(backup -> backup.time >= created);
+        Optional<Backup> newest = NEWEST.get(tx).filter(backup -> backup.time >= created);
         if (newest.isEmpty()) {
             return List.of();
         }
@@ -131,24 +124,31 @@ public final class BackupHistory {
     }
 
     private static Optional<Backup> numbered(StoreReader tx, int number) {
-        return read(tx, name(number))
-                .or(() -> decode(tx.entry(Scopes.STORE, PACKED)
+        return entry(number)
+                .get(tx)
+                .or(() -> PACKED.get(tx)
                         .filter(all -> !isOfLaterRelease(all) && number <= all.length / LENGTH)
-                        .map(all -> Arrays.copyOfRange(all, (number - 1) * LENGTH, number * LENGTH))));
+                        .flatMap(all -> decode(Arrays.copyOfRange(all, (number - 1) * LENGTH, number * LENGTH))));
+    }
+
+    private static byte[] encode(Backup backup) {
+        return ByteBuffer.allocate(LENGTH)
+                .put(FORMAT)
+                .putInt(backup.number)
+                .putLong(backup.time)
+                .put(RecordFields.bytes(backup.id))
+                .array();
     }
 
     /** A damaged entry counts as missing: it must not keep a key from being destroyed. */
-    private static Optional<Backup> read(StoreReader tx, String name) {
-        return decode(tx.entry(Scopes.STORE, name));
+    private static Optional<Backup> decode(byte[] stored) {
+        ByteBuffer in = ByteBuffer.wrap(stored);
+        return stored.length == LENGTH && in.get() == FORMAT
+                ? Optional.of(new Backup(in.getInt(), in.getLong(), new UUID(in.getLong(), in.getLong())))
+                : Optional.empty();
     }
 
-    private static Optional<Backup> decode(Optional<byte[]> stored) {
-        return stored.filter(entry -> entry.length == LENGTH && entry[0] == FORMAT)
-                .map(entry -> ByteBuffer.wrap(entry).position(1))
-                .map(in -> new Backup(in.getInt(), in.getLong(), new UUID(in.getLong(), in.getLong())));
-    }
-
-    private static String name(int number) {
-        return NEWEST + "/" + number;
+    private static StoreEntry<Backup> entry(int number) {
+        return EntryKind.BACKUP.inStore(number).as(CODEC);
     }
 }

@@ -23,13 +23,15 @@ import org.ferrohsm.crypto.primitive.Hkdf;
 import org.ferrohsm.crypto.primitive.HmacSha256;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.Sealer;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * The token's record of each destroyed private or secret key, so that a backup does not decide how it comes back
  * (docs/spec/recovery.md). An entry has no secret, and is as private as its key was.
  */
 public final class DestroyedKeys {
-    public static final String PREFIX = "destroyed/";
 
     /**
      * A key as it was last.
@@ -51,15 +53,14 @@ public final class DestroyedKeys {
                 .put(digest(keys, key))
                 .put(attributes)
                 .array();
-        try (SecretBytes sealing = key(keys, key.isPrivate(), "ferrohsm destroyed key", key.id())) {
-            tx.putEntry(keys.token(), PREFIX + key.id(), Envelope.seal(sealing, new byte[0], plain, random));
-        }
+        EntryKind.DESTROYED_KEY.in(keys.token(), key.id()).put(tx, new KeySealer(keys, key, random), plain);
     }
 
     /** Empty also for an entry that does not open, as after the token was initialised again. Needs a login. */
-    public static Optional<Last> find(StoreReader tx, TokenKeys keys, HsmObject key) {
-        return tx.entry(keys.token(), PREFIX + key.id())
-                .flatMap(entry -> open(keys, true, key.id(), entry).or(() -> open(keys, false, key.id(), entry)))
+    public static Optional<Last> find(StoreReader tx, TokenKeys keys, HsmObject key, SecureRandom random) {
+        return EntryKind.DESTROYED_KEY
+                .in(keys.token(), key.id())
+                .get(tx, new KeySealer(keys, key, random))
                 .map(plain -> {
                     ByteBuffer in = ByteBuffer.wrap(plain);
                     long version = in.getLong();
@@ -74,12 +75,34 @@ public final class DestroyedKeys {
     }
 
     public static void forget(StoreWriter tx, UUID token, UUID key) {
-        tx.removeEntry(token, PREFIX + key);
+        EntryKind.DESTROYED_KEY.in(token, key).remove(tx);
     }
 
-    private static Optional<byte[]> open(TokenKeys keys, boolean isPrivate, UUID id, byte[] entry) {
-        try (SecretBytes sealing = key(keys, isPrivate, "ferrohsm destroyed key", id)) {
-            return Envelope.tryOpen(sealing, new byte[0], entry);
+    /** Seals the entry of one key. It opens an entry whether or not the key was private at its end. */
+    private record KeySealer(TokenKeys keys, HsmObject key, SecureRandom random) implements Sealer {
+        @Override
+        public EntryKind.Sealing sealing() {
+            return EntryKind.Sealing.TOKEN_KEY;
+        }
+
+        @Override
+        public byte[] seal(StoreEntry<?> entry, byte[] plain) {
+            try (SecretBytes sealing = derive(key.isPrivate())) {
+                return Envelope.seal(sealing, new byte[0], plain, random);
+            }
+        }
+
+        @Override
+        public Optional<byte[]> open(StoreEntry<?> entry, byte[] stored) {
+            try (SecretBytes ofPrivate = derive(true);
+                    SecretBytes ofPublic = derive(false)) {
+                return Envelope.tryOpen(ofPrivate, new byte[0], stored)
+                        .or(() -> Envelope.tryOpen(ofPublic, new byte[0], stored));
+            }
+        }
+
+        private SecretBytes derive(boolean isPrivate) {
+            return DestroyedKeys.key(keys, isPrivate, "ferrohsm destroyed key", key.id());
         }
     }
 

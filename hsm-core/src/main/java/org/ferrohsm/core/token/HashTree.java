@@ -16,6 +16,8 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,12 +39,17 @@ public final class HashTree {
 
     private static final int MOST_REMEMBERED = 4096;
 
+    /** Names the entry of a token's page, which is found by the first digits of its values' names. */
+    interface Pages {
+        StoreEntry<byte[]> at(UUID token, String digits);
+    }
+
     /** A tree that {@linkplain #remembering remembers} has met a page that is not the one its digest speaks of. */
     public static final class Broken extends RuntimeException {
         private static final long serialVersionUID = 1;
     }
 
-    private final String prefix;
+    private final Pages pages;
 
     /** Levels of pages above those that have the values; each leads on by four bits of the name. */
     private final int levels;
@@ -50,25 +57,25 @@ public final class HashTree {
     /** Pages by their digests, which makes them right in every transaction; null if none are kept. */
     private final @Nullable Map<ByteBuffer, byte[]> remembered;
 
-    /** {@code prefix} begins the names of the entries. */
-    public HashTree(String prefix) {
-        this(prefix, MOST_LEVELS);
+    /** A tree whose pages are entries of this kind. */
+    public HashTree(EntryKind kind) {
+        this(kind::in, MOST_LEVELS);
     }
 
     /** A tree with fewer and larger pages. */
-    HashTree(String prefix, int levels) {
-        this(prefix, levels, null);
+    HashTree(Pages pages, int levels) {
+        this(pages, levels, null);
     }
 
-    private HashTree(String prefix, int levels, @Nullable Map<ByteBuffer, byte[]> remembered) {
-        this.prefix = prefix;
+    private HashTree(Pages pages, int levels, @Nullable Map<ByteBuffer, byte[]> remembered) {
+        this.pages = pages;
         this.levels = levels;
         this.remembered = remembered;
     }
 
     /** A tree that is read at every call, and keeps pages in memory for that. Its owner can build it again, so it throws {@link Broken}. */
-    public static HashTree remembering(String prefix) {
-        return new HashTree(prefix, MOST_LEVELS, new ConcurrentHashMap<>());
+    public static HashTree remembering(EntryKind kind) {
+        return new HashTree(kind::in, MOST_LEVELS, new ConcurrentHashMap<>());
     }
 
     /** Values by name, for {@link #put}. */
@@ -88,13 +95,13 @@ public final class HashTree {
     /** All values, which takes a read for each page. */
     public SortedMap<byte[], byte[]> all(StoreReader tx, UUID token, byte[] digest) {
         SortedMap<byte[], byte[]> all = values();
-        collect(tx, token, prefix, digest, all);
+        collect(tx, token, "", digest, all);
         return all;
     }
 
     private void collect(StoreReader tx, UUID token, String place, byte[] digest, SortedMap<byte[], byte[]> all) {
         SortedMap<byte[], byte[]> page = decode(page(tx, token, place, digest));
-        if (place.length() == prefix.length() + levels) {
+        if (place.length() == levels) {
             all.putAll(page);
         } else {
             page.forEach((key, below) -> collect(tx, token, place + Character.forDigit(key[0], 16), below, all));
@@ -108,12 +115,12 @@ public final class HashTree {
 
     /** For many values in one transaction: it reads each page once. */
     Reader reader(StoreReader tx, UUID token, byte[] digest) {
-        Map<String, byte[]> pages = new HashMap<>();
+        Map<String, byte[]> read = new HashMap<>();
         return name -> {
             byte[] value = digest;
             for (int level = 0; level <= levels; level++) {
                 byte[] expected = value;
-                byte[] page = pages.computeIfAbsent(place(name, level), place -> page(tx, token, place, expected));
+                byte[] page = read.computeIfAbsent(place(name, level), place -> page(tx, token, place, expected));
                 value = find(page, level == levels ? name : key(name, level));
             }
             return value.length == 0 ? Optional.empty() : Optional.of(value);
@@ -142,11 +149,11 @@ public final class HashTree {
         page.putAll(changes);
         page.values().removeIf(value -> value.length == 0);
         if (page.isEmpty()) {
-            tx.removeEntry(token, place);
+            pages.at(token, place).remove(tx);
             return NOTHING;
         }
         byte[] bytes = encode(page);
-        tx.putEntry(token, place, bytes);
+        pages.at(token, place).put(tx, bytes);
         return digest(bytes);
     }
 
@@ -175,9 +182,7 @@ public final class HashTree {
 
     /** Removes all pages. */
     public void clear(StoreWriter tx, UUID token) {
-        tx.entryNames(token).stream()
-                .filter(name -> name.startsWith(prefix))
-                .forEach(name -> tx.removeEntry(token, name));
+        pages.at(token, "").removeByPrefix(tx);
     }
 
     private byte[] page(StoreReader tx, UUID token, String place, byte[] digest) {
@@ -187,20 +192,20 @@ public final class HashTree {
         if (remembered != null) {
             return rememberedPage(tx, token, place, digest, remembered);
         }
-        byte[] page = tx.entry(token, place).orElse(NOTHING);
+        byte[] page = pages.at(token, place).get(tx).orElse(NOTHING);
         if (!Arrays.equals(digest(page), digest)) {
-            throw Fault.DEVICE_ERROR.because("entry " + place + " of token " + token
+            throw Fault.DEVICE_ERROR.because("entry " + pages.at(token, place).name() + " of token " + token
                     + " is not the one that was written last: the store has been changed or damaged; restore it from a"
                     + " backup");
         }
         return page;
     }
 
-    private static byte[] rememberedPage(
+    private byte[] rememberedPage(
             StoreReader tx, UUID token, String place, byte[] digest, Map<ByteBuffer, byte[]> remembered) {
         byte[] page = remembered.get(ByteBuffer.wrap(digest));
         if (page == null) {
-            page = tx.entry(token, place).orElse(NOTHING);
+            page = pages.at(token, place).get(tx).orElse(NOTHING);
             if (!Arrays.equals(digest(page), digest)) {
                 throw new Broken();
             }
@@ -212,9 +217,9 @@ public final class HashTree {
         return page;
     }
 
-    /** The entry of the page that has {@code name} on a level. */
-    private String place(byte[] name, int level) {
-        return prefix + HexFormat.of().formatHex(name, 0, MOST_LEVELS / 2).substring(0, level);
+    /** The digits of the page that has {@code name} on a level. */
+    private static String place(byte[] name, int level) {
+        return HexFormat.of().formatHex(name, 0, MOST_LEVELS / 2).substring(0, level);
     }
 
     private static byte[] key(byte[] name, int level) {

@@ -3,13 +3,11 @@
 package org.ferrohsm.core.token;
 
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.UUID;
 import org.ferrohsm.core.attribute.AttributeSet;
-import org.ferrohsm.core.attribute.SecretAttributes;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.seal.RootKey;
@@ -19,27 +17,29 @@ import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyStatus;
 import org.ferrohsm.crypto.object.SharedKey;
 import org.ferrohsm.crypto.primitive.Binding;
-import org.ferrohsm.crypto.primitive.Envelope;
 import org.ferrohsm.crypto.primitive.Hkdf;
 import org.ferrohsm.crypto.primitive.HmacSha256;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.Sealer;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * The attributes that apply to a key's value, whichever object has it. They are in one sealed entry, found by a keyed digest of the
  * value (docs/spec/seal.md), so they also apply to copies in other programs' memory.
  */
 public final class KeyBindings {
-    private static final String PREFIX = "key/";
+
     private static final int NAME = 16;
 
     private final RootKey root;
-    private final SecureRandom random;
+    private final Sealer sealer;
 
     /** Keyed by {@code root}, with nonces from {@code random}. */
     public KeyBindings(RootKey root, SecureRandom random) {
         this.root = root;
-        this.random = random;
+        this.sealer = new StateSealer(root, "ferrohsm key binding", random);
     }
 
     /**
@@ -48,17 +48,12 @@ public final class KeyBindings {
      * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR if the entry has been changed or damaged
      */
     public AttributeSet of(StoreReader tx, UUID token, HsmObject key) {
-        String name = name(token, key);
-        return tx.entry(token, name).map(entry -> open(token, name, entry)).orElse(AttributeSet.EMPTY);
+        return entry(token, key).get(tx, sealer).orElse(AttributeSet.EMPTY);
     }
 
     /** Puts what binds the value from now on in place of what did. */
     void put(StoreWriter tx, UUID token, HsmObject key, AttributeSet binding) {
-        String name = name(token, key);
-        byte[] plain = ObjectCodec.encode(binding, SecretAttributes.none());
-        try (SecretBytes sealing = sealing(token, name)) {
-            tx.putEntry(token, name, Envelope.seal(sealing, new byte[0], plain, random));
-        }
+        entry(token, key).put(tx, sealer, binding);
     }
 
     /** Adds what an earlier copy of the store knew, except for the state: that would change the key's copies. */
@@ -73,20 +68,11 @@ public final class KeyBindings {
 
     /** Forgets all values of a token, whose objects have been removed. */
     static void clear(StoreWriter tx, UUID token) {
-        tx.entryNames(token).stream()
-                .filter(name -> name.startsWith(PREFIX))
-                .forEach(name -> tx.removeEntry(token, name));
+        EntryKind.KEY_BINDING.removeAll(tx, token);
     }
 
-    private AttributeSet open(UUID token, String name, byte[] entry) {
-        try (SecretBytes sealing = sealing(token, name)) {
-            byte[] plain = Envelope.open(sealing, new byte[0], entry, "entry " + name + " of token " + token);
-            return ObjectCodec.decode(token, 1, plain).attributes();
-        }
-    }
-
-    private String name(UUID token, HsmObject key) {
-        return PREFIX + valueName(root, token, key);
+    private StoreEntry<AttributeSet> entry(UUID token, HsmObject key) {
+        return EntryKind.KEY_BINDING.in(token, valueName(root, token, key)).as(ObjectCodec.attributes(token));
     }
 
     /**
@@ -107,11 +93,5 @@ public final class KeyBindings {
                             : HmacSha256.ofSecret(naming, key.firstSecret());
             return HexFormat.of().formatHex(Arrays.copyOf(digest, NAME));
         }
-    }
-
-    private SecretBytes sealing(UUID token, String name) {
-        return Hkdf.key(
-                root.key(RootLabel.STATE),
-                Binding.of("ferrohsm key binding").with(token).with(name.getBytes(StandardCharsets.US_ASCII)));
     }
 }

@@ -3,7 +3,6 @@
 package org.ferrohsm.core.token;
 
 import java.math.BigInteger;
-import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.Map;
 import java.util.UUID;
@@ -16,13 +15,15 @@ import org.ferrohsm.crypto.object.KeyStatus;
 import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.EntryKind;
 
 /**
  * The states of keys, as all processes see them. A state is sealed in the key's row, where the state root protects it, and in
  * the binding of its value, where copies find it. The newer of the two counts.
  */
 public final class KeyStates {
-    private static final String STAMP = "lifecycle/stamp";
+    private static final String STAMP = EntryKind.KEY_STATE_STAMP.entryName();
     private static final long NEVER_CHANGED = 0;
 
     private record Seen(long revision, long stamp) {}
@@ -60,7 +61,7 @@ public final class KeyStates {
     }
 
     private long readStamp(UUID token) {
-        return store.lookup(tx -> tx.entry(token, STAMP))
+        return store.lookup(EntryKind.KEY_STATE_STAMP.in(token)::get)
                 .map(bytes -> new BigInteger(1, bytes).longValue())
                 .orElse(NEVER_CHANGED);
     }
@@ -116,9 +117,6 @@ public final class KeyStates {
                 bindings.put(tx, token, key, status.appliedTo(binding));
             }
         }
-        tx.putEntry(
-                token,
-                STAMP,
-                ByteBuffer.allocate(Long.BYTES).putLong(random.nextLong() | 1).array());
+        EntryKind.KEY_STATE_STAMP.in(token).as(EntryCodec.NUMBER).put(tx, random.nextLong() | 1);
     }
 }

@@ -9,26 +9,28 @@ import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /** The time and the credential of a held key's last fetch. The audit log has every fetch; this is for listings. */
 public final class LastFetch {
     private LastFetch() {}
 
     public static void put(StoreWriter tx, PrivateRows rows, UUID key, Instant time, String credential) {
-        String text = time.truncatedTo(ChronoUnit.SECONDS) + " " + credential;
-        tx.putEntry(rows.keys().token(), entry(key), rows.seal(entry(key), text.getBytes(StandardCharsets.UTF_8)));
+        entry(rows.keys().token(), key).put(tx, rows, time.truncatedTo(ChronoUnit.SECONDS) + " " + credential);
     }
 
     /** The value of CKA_FERROHSM_LAST_FETCH. */
     public static Optional<byte[]> of(StoreReader tx, PrivateRows rows, UUID key) {
-        return tx.entry(rows.keys().token(), entry(key)).map(row -> rows.open(entry(key), row));
+        return entry(rows.keys().token(), key).get(tx, rows).map(text -> text.getBytes(StandardCharsets.UTF_8));
     }
 
     static void remove(StoreWriter tx, UUID token, UUID key) {
-        tx.removeEntry(token, entry(key));
+        entry(token, key).remove(tx);
     }
 
-    private static String entry(UUID key) {
-        return "fetched/" + key;
+    private static StoreEntry<String> entry(UUID token, UUID key) {
+        return EntryKind.LAST_FETCH.in(token, key).as(EntryCodec.TEXT);
     }
 }

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.UUID;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
 
 /**
  * An entry for each holder of a PIN, which tells all processes that their logins have ended. The SO changes it with the PIN, and a
@@ -19,17 +20,22 @@ public final class LoginMark {
     private LoginMark() {}
 
     public static byte[] of(StoreReader tx, UUID token, Holder holder) {
-        return tx.entry(token, name(holder)).orElse(FIRST);
+        return EntryKind.LOGIN_MARK.in(token, id(holder)).get(tx).orElse(FIRST);
     }
 
     /** Ends each login of the holder. */
     public static void change(StoreWriter tx, UUID token, Holder holder, SecureRandom random) {
         byte[] next = new byte[LENGTH];
         random.nextBytes(next);
-        tx.putEntry(token, name(holder), next);
+        EntryKind.LOGIN_MARK.in(token, id(holder)).put(tx, next);
     }
 
     static String name(Holder holder) {
-        return "login/" + holder.role().name().toLowerCase(Locale.ROOT) + "/" + holder.name();
+        return EntryKind.LOGIN_MARK.entryName(id(holder));
+    }
+
+    /** What stands for a holder in the names of entries. */
+    static String id(Holder holder) {
+        return holder.role().name().toLowerCase(Locale.ROOT) + "/" + holder.name();
     }
 }

@@ -5,6 +5,7 @@ package org.ferrohsm.core.token;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -15,6 +16,8 @@ import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.EntryKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +33,14 @@ final class ObjectCodec {
     private static final int DEEPEST = 8;
 
     private ObjectCodec() {}
+
+    /** The codec for a token's entries that hold attributes without secrets. */
+    static EntryCodec<AttributeSet> attributes(UUID token) {
+        return new EntryCodec<>(
+                EntryKind.Encoding.ATTRIBUTES,
+                attributes -> encode(attributes, SecretAttributes.none()),
+                plain -> Optional.of(decode(token, 1, plain).attributes()));
+    }
 
     /** The bytes, which the caller wipes. */
     static byte[] encode(AttributeSet attributes, SecretAttributes secrets) {

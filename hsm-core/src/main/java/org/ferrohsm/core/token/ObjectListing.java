@@ -4,8 +4,6 @@ package org.ferrohsm.core.token;
 
 import static org.ferrohsm.core.token.ListingItems.ENDS;
 
-import java.nio.ByteBuffer;
-import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -21,6 +19,8 @@ import org.ferrohsm.store.api.ObjectPosition;
 import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.Sealer;
 
 /**
  * An authenticated list of a token's objects, with their order and index columns, so that the store cannot leave one out of an
@@ -29,7 +29,6 @@ import org.ferrohsm.store.api.StoreWriter;
  * <p>Every method throws {@link HashTree.Broken} if the listing has to be built.
  */
 public final class ObjectListing {
-    private static final String ENTRY = "listing";
 
     /** Each listing that is built has higher positions than those of earlier states, so an old cursor skips nothing. */
     private static final int POSITION_BITS = 24;
@@ -39,7 +38,7 @@ public final class ObjectListing {
 
     private record Known(byte[] state, byte[] digest) {}
 
-    private final HashTree tree = HashTree.remembering(ENTRY + "/");
+    private final HashTree tree = HashTree.remembering(EntryKind.LISTING_PAGE);
 
     /** Each signature asks for its key's version, which should cost no query while the objects stay the same. */
     private final Map<UUID, Known> known = new ConcurrentHashMap<>();
@@ -148,7 +147,7 @@ public final class ObjectListing {
 
     /** Has it built again before its next use. */
     public void discard(StoreWriter tx, UUID token) {
-        tx.removeEntry(token, ENTRY);
+        EntryKind.LISTING.in(token).remove(tx);
     }
 
     private ListingItems items(StoreReader tx, UUID token, byte[] digest) {
@@ -156,27 +155,18 @@ public final class ObjectListing {
     }
 
     private byte[] digest(StoreReader tx, UUID token, byte[] state) {
-        byte[] entry = tx.entry(token, ENTRY).orElse(new byte[0]);
-        byte[] digest = Arrays.copyOf(entry, HashTree.DIGEST);
-        if (!MessageDigest.isEqual(entry, sealed(token, state, digest))) {
-            throw new HashTree.Broken();
-        }
-        return digest;
+        return EntryKind.LISTING.in(token).get(tx, sealer(token, state)).orElseThrow(HashTree.Broken::new);
     }
 
     private void write(StoreWriter tx, UUID token, byte[] digest) {
-        tx.putEntry(token, ENTRY, sealed(token, stateRoot.current(tx, token), digest));
+        EntryKind.LISTING.in(token).put(tx, sealer(token, stateRoot.current(tx, token)), digest);
     }
 
-    private byte[] sealed(UUID token, byte[] state, byte[] digest) {
-        byte[] code = root.stateMac(Binding.of("ferrohsm listing")
+    private Sealer sealer(UUID token, byte[] state) {
+        return new MacSealer(digest -> root.stateMac(Binding.of("ferrohsm listing")
                 .with(token)
                 .with(state)
                 .with(digest)
-                .bytes());
-        return ByteBuffer.allocate(digest.length + code.length)
-                .put(digest)
-                .put(code)
-                .array();
+                .bytes()));
     }
 }

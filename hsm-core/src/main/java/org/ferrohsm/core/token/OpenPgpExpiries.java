@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.token;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -15,13 +13,16 @@ import org.ferrohsm.core.admin.NamedKeyOperations.OpenPgpExpiry;
 import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * The dates on which a token's OpenPGP keys expire (docs/spec/signed-files.md). The certificates need a login, and monitoring has
  * none, so their dates are repeated in an entry that anybody can read. Nothing is decided by it.
  */
 public final class OpenPgpExpiries {
-    private static final String ENTRY = "openpgp/expiries";
+
     private static final String HEADER = "ferrohsm-openpgp-expiries 1";
     private static final Pattern LINE =
             Pattern.compile("([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}) ([0-9A-F]{40}) ([0-9]{1,12}) (true|false)");
@@ -58,7 +59,7 @@ public final class OpenPgpExpiries {
         StringBuilder text = new StringBuilder(HEADER + "\n");
         rows.forEach((id, row) -> text.append(
                 id + " " + row.expiry.fingerprint() + " " + row.expiry.expires() + " " + row.isWatched + "\n"));
-        tx.putEntry(token, ENTRY, text.toString().getBytes(US_ASCII));
+        entry(token).put(tx, text.toString());
     }
 
     static void noteState(StoreWriter tx, UUID token, UUID key, KeyState state) {
@@ -68,6 +69,10 @@ public final class OpenPgpExpiries {
         }
     }
 
+    private static StoreEntry<String> entry(UUID token) {
+        return EntryKind.OPENPGP_EXPIRIES.in(token).as(EntryCodec.TEXT);
+    }
+
     private static Optional<Row> row(KeyState state, Optional<OpenPgpExpiry> expiry) {
         boolean isWatched = !state.isHidden() && state != KeyState.RETIRED && state != KeyState.COMPROMISED;
         return expiry.map(each -> new Row(each, isWatched));
@@ -75,8 +80,8 @@ public final class OpenPgpExpiries {
 
     private static Map<UUID, Row> rows(StoreReader tx, UUID token) {
         Map<UUID, Row> rows = new TreeMap<>();
-        tx.entry(token, ENTRY)
-                .map(bytes -> new String(bytes, US_ASCII))
+        entry(token)
+                .get(tx)
                 .filter(text -> text.startsWith(HEADER + "\n"))
                 .ifPresent(text -> LINE.matcher(text)
                         .results()

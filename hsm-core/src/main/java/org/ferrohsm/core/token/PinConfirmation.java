@@ -2,14 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.token;
 
-import java.security.MessageDigest;
-import java.util.Locale;
 import java.util.UUID;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.HmacSha256;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.Sealer;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * The entry which says that only its person knows a PIN. It is a code over the wrapped key, so it fits no other PIN, whichever
@@ -17,25 +18,25 @@ import org.ferrohsm.store.api.StoreWriter;
  */
 record PinConfirmation(UUID token, Holder holder) {
     boolean covers(StoreReader tx, SecretBytes key, byte[] wrapped) {
-        return tx.entry(token, name())
-                .filter(stored -> MessageDigest.isEqual(stored, code(key, wrapped)))
+        return entry().get(tx, sealer(key, wrapped))
+                .filter(content -> content.length == 0)
                 .isPresent();
     }
 
     void put(StoreWriter tx, SecretBytes key, byte[] wrapped) {
-        tx.putEntry(token, name(), code(key, wrapped));
+        entry().put(tx, sealer(key, wrapped), new byte[0]);
     }
 
     void remove(StoreWriter tx) {
-        tx.removeEntry(token, name());
+        entry().remove(tx);
     }
 
-    private String name() {
-        return "own-pin/" + holder.role().name().toLowerCase(Locale.ROOT) + "/" + holder.name();
+    private StoreEntry<byte[]> entry() {
+        return EntryKind.OWN_PIN.in(token, LoginMark.id(holder));
     }
 
-    private byte[] code(SecretBytes key, byte[] wrapped) {
-        return HmacSha256.of(
-                key, Binding.of("ferrohsm own pin").with(token).with(wrapped).bytes());
+    private Sealer sealer(SecretBytes key, byte[] wrapped) {
+        return new MacSealer(empty -> HmacSha256.of(
+                key, Binding.of("ferrohsm own pin").with(token).with(wrapped).bytes()));
     }
 }

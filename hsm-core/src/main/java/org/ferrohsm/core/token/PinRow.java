@@ -4,11 +4,11 @@ package org.ferrohsm.core.token;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -19,6 +19,10 @@ import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.HmacSha256;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.Sealer;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * A token's PINs as they are stored: in one entry under one MAC, so that no counter or PIN can be changed or removed alone.
@@ -28,10 +32,15 @@ import org.ferrohsm.store.api.StoreWriter;
  * follow: role (1; 1 for SO, 0 for USER), length of the name (1), the name, and the same. Then HMAC-SHA256 of the token and
  * all of that.
  */
-final class PinRow {
-    static final String ENTRY = "pins";
+public final class PinRow {
+
     private static final byte ROLES_ALONE = 1;
     private static final byte WITH_NAMES = 2;
+    private static final EntryCodec<PinRow> CODEC = EntryCodec.binary(
+            PinRow::encode,
+            bytes -> bytes.length > 0 && (bytes[0] == ROLES_ALONE || bytes[0] == WITH_NAMES)
+                    ? Optional.of(decode(bytes))
+                    : Optional.empty());
 
     private final SortedMap<Holder, Pin> pins;
 
@@ -68,25 +77,22 @@ final class PinRow {
 
     /** @throws HsmException DEVICE_ERROR if the row is gone, changed or damaged */
     static PinRow read(StoreReader reader, UUID token, SecretBytes key) {
-        byte[] bytes = reader.entry(token, ENTRY)
-                .orElseThrow(() -> Fault.DEVICE_ERROR.because("token " + token
-                        + " has lost its PINs: the store has been changed or damaged; restore it from a backup"));
-        int body = bytes.length - HmacSha256.LENGTH;
-        if (body < 1
-                || !MessageDigest.isEqual(
-                        Arrays.copyOfRange(bytes, body, bytes.length), code(key, token, Arrays.copyOf(bytes, body)))
-                || (bytes[0] != ROLES_ALONE && bytes[0] != WITH_NAMES)) {
-            throw Fault.DEVICE_ERROR.because("the PINs of token " + token
-                    + " failed their integrity check: the store has been changed or damaged; restore it from a backup");
-        }
-        return decode(bytes);
+        StoreEntry<PinRow> entry = EntryKind.PINS.in(token).as(CODEC);
+        return entry.get(reader, sealer(key, token))
+                .orElseThrow(() -> Fault.DEVICE_ERROR.because((entry.exists(reader)
+                                ? "the PINs of token " + token + " failed their integrity check"
+                                : "token " + token + " has lost its PINs")
+                        + ": the store has been changed or damaged; restore it from a backup"));
     }
 
-    /** A stored row without its counters and its code. One that is malformed stays as it is, and equals no such result. */
-    static byte[] withoutTries(byte[] stored) {
+    /** The part of a token's entry that the log covers: all but the counters and the HMAC of the PINs. A malformed row equals no such result. */
+    public static byte[] withoutTries(String entry, byte[] stored) {
+        if (!entry.equals(EntryKind.PINS.entryName())) {
+            return stored;
+        }
         try {
             Binding fields = Binding.of("ferrohsm pins without tries");
-            decode(stored)
+            decode(Arrays.copyOf(stored, stored.length - HmacSha256.LENGTH))
                     .pins
                     .forEach((holder, pin) -> fields.with(holder.role() == Role.SO)
                             .with(holder.name().getBytes(StandardCharsets.US_ASCII))
@@ -98,7 +104,7 @@ final class PinRow {
     }
 
     private static PinRow decode(byte[] bytes) {
-        ByteBuffer in = ByteBuffer.wrap(bytes, 1, bytes.length - 1 - HmacSha256.LENGTH);
+        ByteBuffer in = ByteBuffer.wrap(bytes, 1, bytes.length - 1);
         PinRow row = empty();
         row.pins.put(Holder.SO, pin(in));
         row.pins.put(Holder.USER, pin(in));
@@ -119,11 +125,15 @@ final class PinRow {
     }
 
     void write(StoreWriter tx, UUID token, SecretBytes key) {
+        EntryKind.PINS.in(token).as(CODEC).put(tx, sealer(key, token), this);
+    }
+
+    private byte[] encode() {
         int size = 1;
         for (Map.Entry<Holder, Pin> each : pins.entrySet()) {
             size += 2 + each.getKey().name().length() + 8 + each.getValue().wrapped.length;
         }
-        ByteBuffer out = ByteBuffer.allocate(size + HmacSha256.LENGTH);
+        ByteBuffer out = ByteBuffer.allocate(size);
         out.put(named().isEmpty() ? ROLES_ALONE : WITH_NAMES);
         put(out, pin(Holder.SO));
         put(out, pin(Holder.USER));
@@ -134,8 +144,7 @@ final class PinRow {
                     .put(name);
             put(out, pin(holder));
         }
-        out.put(code(key, token, Arrays.copyOf(out.array(), out.position())));
-        tx.putEntry(token, ENTRY, Arrays.copyOf(out.array(), out.position()));
+        return Arrays.copyOf(out.array(), out.position());
     }
 
     private static void put(ByteBuffer out, Pin pin) {
@@ -166,8 +175,8 @@ final class PinRow {
         return new PinRow(fewer);
     }
 
-    private static byte[] code(SecretBytes key, UUID token, byte[] body) {
-        return HmacSha256.of(
-                key, Binding.of("ferrohsm pins").with(token).with(body).bytes());
+    private static Sealer sealer(SecretBytes key, UUID token) {
+        return new MacSealer(body -> HmacSha256.of(
+                key, Binding.of("ferrohsm pins").with(token).with(body).bytes()));
     }
 }

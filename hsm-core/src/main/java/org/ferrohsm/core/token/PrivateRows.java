@@ -6,20 +6,39 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Optional;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.Envelope;
 import org.ferrohsm.crypto.primitive.Hkdf;
 import org.ferrohsm.crypto.primitive.HmacSha256;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.Sealer;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /** Seals data so that only a login can read it, bound to a name. */
-public record PrivateRows(TokenKeys keys, SecureRandom random) {
+public record PrivateRows(TokenKeys keys, SecureRandom random) implements Sealer {
     /** How the names of issuers' keys begin. */
     public static final String ISSUER_KEY = "issuer-key/";
 
     /** How the names of a co-signer's seeds and shares begin. */
     public static final String COSIGNER = "cosigner/";
+
+    @Override
+    public EntryKind.Sealing sealing() {
+        return EntryKind.Sealing.TOKEN_KEY;
+    }
+
+    @Override
+    public byte[] seal(StoreEntry<?> entry, byte[] plain) {
+        return seal(entry.name(), plain);
+    }
+
+    @Override
+    public Optional<byte[]> open(StoreEntry<?> entry, byte[] stored) {
+        return Optional.of(open(entry.name(), stored));
+    }
 
     /** Seals {@code plain} and wipes it. */
     public byte[] seal(String name, byte[] plain) {

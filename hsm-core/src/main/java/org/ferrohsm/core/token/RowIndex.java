@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.token;
 
-import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -11,21 +10,19 @@ import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.crypto.primitive.Binding;
-import org.ferrohsm.crypto.primitive.HmacSha256;
 import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.Sealer;
 
 /**
  * An index that tells whether a row is the newest of its object, at a cost that does not grow with the token. It is not part of the
  * state root: it is valid for one number of changes, and is rebuilt from all rows for any other.
  */
 final class RowIndex {
-    private static final HashTree TREE = new HashTree("rows/");
-
-    /** The digest of the tree and a code of that and of the number of changes. */
-    private static final String ENTRY = "rows";
+    private static final HashTree TREE = new HashTree(EntryKind.ROW_INDEX_PAGE);
 
     private final RootKey root;
 
@@ -58,7 +55,7 @@ final class RowIndex {
             try {
                 write(tx, token, changes, TREE.put(tx, token, digest, rows));
             } catch (HsmException damaged) {
-                tx.removeEntry(token, ENTRY);
+                EntryKind.ROW_INDEX.in(token).remove(tx);
             }
         });
     }
@@ -74,27 +71,20 @@ final class RowIndex {
     }
 
     private Optional<byte[]> digest(StoreReader tx, UUID token, long changes) {
-        return tx.entry(token, ENTRY).flatMap(entry -> {
-            byte[] digest = Arrays.copyOf(entry, Math.max(0, entry.length - HmacSha256.LENGTH));
-            return MessageDigest.isEqual(entry, sealed(token, changes, digest))
-                    ? Optional.of(digest)
-                    : Optional.empty();
-        });
+        return EntryKind.ROW_INDEX.in(token).get(tx, sealer(token, changes));
     }
 
     private void write(StoreWriter tx, UUID token, long changes, byte[] digest) {
-        tx.putEntry(token, ENTRY, sealed(token, changes, digest));
+        EntryKind.ROW_INDEX.in(token).put(tx, sealer(token, changes), digest);
     }
 
-    private byte[] sealed(UUID token, long changes, byte[] digest) {
-        byte[] code = root.stateMac(Binding.of("ferrohsm rows")
+    /** Binds the digest of the tree to the number of changes. */
+    private Sealer sealer(UUID token, long changes) {
+        return new MacSealer(digest -> root.stateMac(Binding.of("ferrohsm rows")
                 .with(token)
                 .with(changes)
                 .with(digest)
-                .bytes());
-        byte[] entry = Arrays.copyOf(digest, digest.length + code.length);
-        System.arraycopy(code, 0, entry, digest.length, code.length);
-        return entry;
+                .bytes()));
     }
 
     private static byte[] name(UUID object) {

@@ -20,10 +20,11 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,10 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Slots {
     /** Where the number of the free slot is kept, four bytes big-endian. */
-    private static final String FREE = "free-slot";
-
-    /** Among a token's entries, what tells that it is governed. */
-    private static final String GOVERNANCE = "governance/book";
+    private static final StoreEntry<byte[]> FREE = EntryKind.FREE_SLOT.inStore();
 
     /** Which token is in which slot. Whatever changes that also moves the free slot. It was last read whole at {@code readAt}. */
     private record Listing(long revision, long readAt, long storedFree, NavigableMap<Long, Optional<UUID>> contents) {
@@ -161,8 +159,8 @@ public final class Slots {
     private List<TokenDescription> labelled(StoreReader reader) {
         return reader.tokens().stream()
                 .map(this::open)
-                .filter(slot -> slot.token != null
-                        || reader.entry(slot.row.id(), GOVERNANCE).isPresent())
+                .filter(slot ->
+                        slot.token != null || EntryKind.BOOK.in(slot.row.id()).exists(reader))
                 .map(Slot::sound)
                 .toList();
     }
@@ -190,7 +188,7 @@ public final class Slots {
     }
 
     private static void putFree(StoreWriter tx, int slot) {
-        tx.putEntry(Scopes.STORE, FREE, ByteBuffer.allocate(4).putInt(slot).array());
+        FREE.put(tx, ByteBuffer.allocate(4).putInt(slot).array());
     }
 
     /** Returns a label that the token in a slot can get. It can always keep its own, which may be older than this rule. */
@@ -265,7 +263,7 @@ public final class Slots {
     }
 
     private @Nullable Seen refresh(UUID token, @Nullable Seen last, long revision) {
-        Seen now = last != null && store.isKnownUnchanged(last.revision, revision, GOVERNANCE)
+        Seen now = last != null && store.isKnownUnchanged(last.revision, revision, EntryKind.BOOK.entryName())
                 ? new Seen(revision, last.slot, last.governance)
                 : read(token, revision);
         if (now != null) {
@@ -282,7 +280,7 @@ public final class Slots {
                         .map(row -> new Seen(
                                 revision,
                                 open(row),
-                                reader.entry(token, GOVERNANCE).orElse(null))))
+                                EntryKind.BOOK.in(token).stored(reader).orElse(null))))
                 .orElse(null);
     }
 
@@ -325,7 +323,7 @@ public final class Slots {
     }
 
     private static long storedFree(StoreReader reader) {
-        return reader.entry(Scopes.STORE, FREE)
+        return FREE.get(reader)
                 .filter(value -> value.length == 4)
                 .map(value -> (long) ByteBuffer.wrap(value).getInt())
                 .orElse(0L);

@@ -18,6 +18,7 @@ import org.ferrohsm.store.api.IndexColumn;
 import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
 
 /**
  * The entry that authenticates a token's objects as a whole: a keyed hash of the set of rows, their count, and the number of
@@ -29,7 +30,7 @@ import org.ferrohsm.store.api.StoreWriter;
 public final class StateRoot implements TokenStates {
 
     /** Its name among a token's entries. */
-    public static final String ENTRY = StateRow.ENTRY;
+    public static final String ENTRY = EntryKind.STATE_ROOT.entryName();
 
     private final RootKey root;
     private final SecureRandom random;
@@ -44,7 +45,7 @@ public final class StateRoot implements TokenStates {
 
     /** Bytes that change whenever one of the token's objects does. They are not verified. */
     public static byte[] stamp(StoreReader reader, UUID token) {
-        return reader.entry(token, StateRow.ENTRY).orElse(new byte[0]);
+        return EntryKind.STATE_ROOT.in(token).stored(reader).orElse(new byte[0]);
     }
 
     /** Starts a new token's root, with no objects. */

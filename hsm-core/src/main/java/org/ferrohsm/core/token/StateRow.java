@@ -15,6 +15,7 @@ import org.ferrohsm.crypto.primitive.Envelope;
 import org.ferrohsm.crypto.primitive.Hkdf;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
 
 /**
  * A token's state root as it is stored: number of changes (8), then an envelope of number of objects (8) and sum (32), under a key
@@ -28,10 +29,10 @@ record StateRow(long changes, long objects, byte[] sum) {
     /** No objects, no changes. */
     static final StateRow EMPTY = new StateRow(0, 0, new byte[32]);
 
-    static final String ENTRY = "state";
-
     static StateRow read(StoreReader reader, UUID token, RootKey root) {
-        byte[] entry = reader.entry(token, ENTRY)
+        byte[] entry = EntryKind.STATE_ROOT
+                .in(token)
+                .get(reader)
                 .orElseThrow(() -> Fault.DEVICE_ERROR.because("token " + token
                         + " has lost its state root: the store has been changed or damaged; restore it from a backup"));
         if (entry.length < 8) {
@@ -54,13 +55,14 @@ record StateRow(long changes, long objects, byte[] sum) {
         byte[] body = ByteBuffer.allocate(40).putLong(objects).put(sum).array();
         try (SecretBytes key = key(root, token, changes)) {
             byte[] envelope = Envelope.seal(key, new byte[0], body, random);
-            tx.putEntry(
-                    token,
-                    ENTRY,
-                    ByteBuffer.allocate(8 + envelope.length)
-                            .putLong(changes)
-                            .put(envelope)
-                            .array());
+            EntryKind.STATE_ROOT
+                    .in(token)
+                    .put(
+                            tx,
+                            ByteBuffer.allocate(8 + envelope.length)
+                                    .putLong(changes)
+                                    .put(envelope)
+                                    .array());
         }
     }
 

@@ -3,20 +3,21 @@
 package org.ferrohsm.core.token;
 
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.util.StringJoiner;
 import java.util.UUID;
 import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * Counts what each limited user has stored in a token, in the transaction of each change (docs/spec/seal.md, "Counters for a daemon's
  * users"). An object counts for whoever wrote it last.
  */
 final class StoredBytes {
-    private static final String PREFIX = "usage/";
-    private static final String OF_OBJECT = PREFIX + "object/";
+
     /** Index columns and entries that come with each row. */
     private static final int ROW_OVERHEAD = 512;
 
@@ -32,27 +33,27 @@ final class StoredBytes {
                 put(tx, row.token(), payer.account(), total);
                 accounts.add(payer.account());
             }
-            tx.putEntry(row.token(), OF_OBJECT + row.id(), accounts.toString().getBytes(StandardCharsets.UTF_8));
+            payers(row).put(tx, accounts.toString());
         }
     }
 
     /** Refunds whoever was charged for a row. */
     static void refund(StoreWriter tx, ObjectRow row) {
-        tx.entry(row.token(), OF_OBJECT + row.id()).ifPresent(entry -> {
-            for (String account : new String(entry, StandardCharsets.UTF_8).split(" ", -1)) {
+        payers(row).get(tx).ifPresent(accounts -> {
+            for (String account : accounts.split(" ", -1)) {
                 put(tx, row.token(), account, Math.max(0, total(tx, row.token(), account) - size(row)));
             }
-            tx.removeEntry(row.token(), OF_OBJECT + row.id());
+            payers(row).remove(tx);
         });
     }
 
     /** Refunds everybody: the token's objects are gone. */
     static void clear(StoreWriter tx, UUID token) {
-        for (String name : tx.entryNames(token)) {
-            if (name.startsWith(PREFIX)) {
-                tx.removeEntry(token, name);
-            }
-        }
+        EntryKind.STORED_BYTES.removeAll(tx, token);
+    }
+
+    private static StoreEntry<String> payers(ObjectRow row) {
+        return EntryKind.OBJECT_PAYERS.in(row.token(), row.id()).as(EntryCodec.TEXT);
     }
 
     private static long size(ObjectRow row) {
@@ -60,12 +61,16 @@ final class StoredBytes {
     }
 
     private static long total(StoreWriter tx, UUID token, String account) {
-        return tx.entry(token, PREFIX + account)
+        return EntryKind.STORED_BYTES
+                .in(token, account)
+                .get(tx)
                 .map(bytes -> new BigInteger(1, bytes).longValue())
                 .orElse(0L);
     }
 
     private static void put(StoreWriter tx, UUID token, String account, long total) {
-        tx.putEntry(token, PREFIX + account, BigInteger.valueOf(total).toByteArray());
+        EntryKind.STORED_BYTES
+                .in(token, account)
+                .put(tx, BigInteger.valueOf(total).toByteArray());
     }
 }

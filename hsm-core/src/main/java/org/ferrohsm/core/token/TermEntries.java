@@ -23,13 +23,15 @@ import org.ferrohsm.crypto.primitive.HmacSha256;
 import org.ferrohsm.store.api.ObjectPosition;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * The entries of a {@link TermIndex}, for a token's public or its private objects (docs/spec/seal.md). The objects with one term
  * are numbered, and each is an item of its own, so the store cannot see which have something in common.
  */
 final class TermEntries implements AutoCloseable {
-    private static final String PREFIX = "terms/";
+
     private static final int SALT = 16;
     private static final int MARK_BYTES = 1 + 3 * Long.BYTES;
     private static final byte[] NOTHING = new byte[0];
@@ -55,7 +57,7 @@ final class TermEntries implements AutoCloseable {
     }
 
     private final UUID token;
-    private final String entry;
+    private final StoreEntry<byte[]> entry;
     private final HashTree tree;
     private final SecretBytes sealing;
     private final SecretBytes naming;
@@ -64,8 +66,9 @@ final class TermEntries implements AutoCloseable {
     /** {@code name} tells a token's indexes apart. */
     TermEntries(TokenKeys keys, String name, int levels, boolean isPrivate) {
         token = keys.token();
-        entry = PREFIX + name + (isPrivate ? "private" : "public");
-        tree = new HashTree(entry + "/", levels);
+        String id = name + (isPrivate ? "private" : "public");
+        entry = EntryKind.TERM_INDEX.in(token, id);
+        tree = new HashTree((scope, digits) -> EntryKind.TERM_PAGE.in(scope, id, digits), levels);
         sealing = derive(keys, isPrivate, "ferrohsm term sealing" + name);
         naming = derive(keys, isPrivate, "ferrohsm term names");
         hashing = derive(keys, isPrivate, "ferrohsm term values");
@@ -79,7 +82,7 @@ final class TermEntries implements AutoCloseable {
 
     /** Removes all indexes of a token. */
     static void clear(StoreWriter tx, UUID token) {
-        new HashTree(PREFIX).clear(tx, token);
+        EntryKind.TERM_INDEX.removeAll(tx, token);
     }
 
     ByteBuffer digest(Term term) {
@@ -88,7 +91,7 @@ final class TermEntries implements AutoCloseable {
 
     /** That of an empty index if the entry is missing or damaged, or none of its marks holds. */
     Head head(StoreReader tx) {
-        byte[] stored = tx.entry(token, entry).orElse(NOTHING);
+        byte[] stored = entry.get(tx).orElse(NOTHING);
         Head head = decode(stored).filter(each -> findCursor(tx, each)).orElseGet(Head::new);
         head.stored = stored;
         return head;
@@ -97,7 +100,7 @@ final class TermEntries implements AutoCloseable {
     /** That of an empty index, which {@link #append} puts in the place of the stored one. */
     Head emptyHead(StoreReader tx) {
         Head head = new Head();
-        head.stored = tx.entry(token, entry).orElse(NOTHING);
+        head.stored = entry.get(tx).orElse(NOTHING);
         return head;
     }
 
@@ -134,8 +137,8 @@ final class TermEntries implements AutoCloseable {
 
     private UUID id(HashTree.Reader items, byte[] name) {
         try (SecretBytes key = key("ferrohsm term item", name)) {
-            ByteBuffer id = ByteBuffer.wrap(
-                    Envelope.open(key, NOTHING, items.get(name).orElse(NOTHING), "an item of the entries " + entry));
+            ByteBuffer id = ByteBuffer.wrap(Envelope.open(
+                    key, NOTHING, items.get(name).orElse(NOTHING), "an item of the entries " + entry.name()));
             return new UUID(id.getLong(), id.getLong());
         }
     }
@@ -171,7 +174,7 @@ final class TermEntries implements AutoCloseable {
             List<ObjectPosition> rows,
             Map<ByteBuffer, List<UUID>> ids,
             SecureRandom random) {
-        if (!Arrays.equals(tx.entry(token, entry).orElse(NOTHING), head.stored)) {
+        if (!Arrays.equals(entry.get(tx).orElse(NOTHING), head.stored)) {
             return;
         }
         if (head.cursor == 0) {
@@ -179,7 +182,7 @@ final class TermEntries implements AutoCloseable {
             head.salt = new byte[SALT];
             random.nextBytes(head.salt);
         } else if (head.rows % SLACK + rows.size() >= SLACK && head.rows > 2 * tx.countObjects(token) + SLACK) {
-            tx.removeEntry(token, entry);
+            entry.remove(tx);
             return;
         }
         HashTree.Reader items = tree.reader(tx, token, head.digest);
@@ -198,7 +201,7 @@ final class TermEntries implements AutoCloseable {
         for (ObjectPosition row : rows) {
             head.marks.put(Long.numberOfTrailingZeros(++head.rows), new Mark(row.position(), row.id()));
         }
-        tx.putEntry(token, entry, encode(head, random));
+        entry.put(tx, encode(head, random));
     }
 
     /** Adds terms to an object that may have been indexed. That changes the entry, so nobody appends what they have read before. */
@@ -209,7 +212,7 @@ final class TermEntries implements AutoCloseable {
             terms.forEach(term -> ids.put(digest(term), List.of(id)));
             append(tx, head, List.of(), ids, random);
         } else {
-            tx.putEntry(token, entry, RecordFields.bytes(Identities.next(random)));
+            entry.put(tx, RecordFields.bytes(Identities.next(random)));
         }
     }
 

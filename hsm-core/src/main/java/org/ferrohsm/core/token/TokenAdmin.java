@@ -20,6 +20,7 @@ import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
 
 /** Initialises tokens and manages their PINs. It records each change and each refusal. */
 public final class TokenAdmin {
@@ -192,7 +193,8 @@ public final class TokenAdmin {
             StoredBytes.clear(tx, token.id());
             UnsavedKeys.clear(tx, token.id());
             TermEntries.clear(tx, token.id());
-            IssuedEntries.clear(tx, token.id());
+            // The records of what its CAs have issued name people, so they go with the CAs' keys.
+            EntryKind.ISSUED.removeAll(tx, token.id());
             slots.renew(tx, token, label, profile);
             pins.start(tx, pin);
             return init(tx, actor, token, label, profile);

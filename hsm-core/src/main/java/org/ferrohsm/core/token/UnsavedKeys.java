@@ -14,17 +14,18 @@ import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.store.api.ObjectPosition;
-import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * The keys that are in no backup, as one transaction sees them (docs/spec/backup.md). They are a linked list with totals, so that
  * neither counting nor saving them costs more in a large store. Backups omit its entries, so a restored store has no unsaved key.
  */
 public final class UnsavedKeys {
-    static final String ENTRY = "audit.unsaved";
+    private static final StoreEntry<byte[]> ENTRY = EntryKind.UNSAVED_KEYS.inStore();
     private static final byte FORMAT = 1;
     private static final int LENGTH = 1 + 14 * Long.BYTES;
     private static final int PAGE = 500;
@@ -60,7 +61,7 @@ public final class UnsavedKeys {
     }
 
     private static Optional<ByteBuffer> head(StoreReader tx) {
-        return tx.entry(Scopes.STORE, ENTRY)
+        return ENTRY.get(tx)
                 .filter(entry -> entry.length == LENGTH && entry[0] == FORMAT)
                 .map(entry -> ByteBuffer.wrap(entry).position(1));
     }
@@ -250,6 +251,6 @@ public final class UnsavedKeys {
         Stream.of(oldest, firstUnsaved, newest).forEach(id -> out.put(RecordFields.bytes(id)));
         Stream.of(notes, secrets, ofClients, held, earlier, earlierSince, earlierSeq)
                 .forEach(out::putLong);
-        writer.putEntry(Scopes.STORE, ENTRY, out.array());
+        ENTRY.put(writer, out.array());
     }
 }

@@ -8,9 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.audit.cbor.RecordFields;
-import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * The entry of one key in the list of {@link UnsavedKeys}.
@@ -39,9 +41,7 @@ public record UnsavedNote(
 
     /** A damaged entry counts as missing, so that it keeps no key from being used or destroyed. */
     static Optional<UnsavedNote> read(StoreReader tx, UUID id) {
-        return id.equals(NONE)
-                ? Optional.empty()
-                : tx.entry(Scopes.STORE, name(id)).flatMap(bytes -> decode(id, bytes));
+        return id.equals(NONE) ? Optional.empty() : entry(id).get(tx);
     }
 
     private static Optional<UnsavedNote> decode(UUID id, byte[] bytes) {
@@ -68,25 +68,26 @@ public record UnsavedNote(
     }
 
     void put(StoreWriter tx) {
+        entry(id).put(tx, this);
+    }
+
+    private byte[] encode() {
         byte[] names = (client + " " + label).getBytes(StandardCharsets.UTF_8);
-        tx.putEntry(
-                Scopes.STORE,
-                name(id),
-                ByteBuffer.allocate(FIXED + names.length)
-                        .put(FORMAT)
-                        .put(RecordFields.bytes(token))
-                        .putLong(seq)
-                        .putLong(time)
-                        .put((byte) (isHeld ? 1 : 0))
-                        .put((byte) (isSecret ? 1 : 0))
-                        .put(RecordFields.bytes(older))
-                        .put(RecordFields.bytes(newer))
-                        .put(names)
-                        .array());
+        return ByteBuffer.allocate(FIXED + names.length)
+                .put(FORMAT)
+                .put(RecordFields.bytes(token))
+                .putLong(seq)
+                .putLong(time)
+                .put((byte) (isHeld ? 1 : 0))
+                .put((byte) (isSecret ? 1 : 0))
+                .put(RecordFields.bytes(older))
+                .put(RecordFields.bytes(newer))
+                .put(names)
+                .array();
     }
 
     void remove(StoreWriter tx) {
-        tx.removeEntry(Scopes.STORE, name(id));
+        entry(id).remove(tx);
     }
 
     UnsavedNote between(UUID before, UUID after) {
@@ -106,7 +107,7 @@ public record UnsavedNote(
         return new UUID(in.getLong(), in.getLong());
     }
 
-    private static String name(UUID id) {
-        return UnsavedKeys.ENTRY + "." + id;
+    private static StoreEntry<UnsavedNote> entry(UUID id) {
+        return EntryKind.UNSAVED_KEY.inStore(id).as(EntryCodec.binary(UnsavedNote::encode, bytes -> decode(id, bytes)));
     }
 }

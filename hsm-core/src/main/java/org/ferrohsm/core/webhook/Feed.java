@@ -16,6 +16,9 @@ import org.ferrohsm.core.admin.WebhookOperations.WebhookStatus;
 import org.ferrohsm.core.text.Printable;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /** The messages of one webhook. Its lease is taken under the store's write lock, so one node gets each attempt. */
 final class Feed {
@@ -26,7 +29,7 @@ final class Feed {
     private final LogEntries entries;
     private final EventLog events;
     private final UUID token;
-    private final String entry;
+    private final StoreEntry<Delivery> entry;
     private final long since;
 
     /** No notice is between the stored position and this record. It saves a write each time that nothing has happened. */
@@ -39,13 +42,15 @@ final class Feed {
         this.entries = entries;
         this.events = events;
         this.token = token;
-        this.entry = entry(token, row.webhook().name());
+        this.entry = EntryKind.WEBHOOK_DELIVERY
+                .inStore(id(token, row))
+                .as(EntryCodec.cbor(Delivery::encode, Delivery::decode));
         this.since = row.since();
     }
 
-    /** As a part of the log it is not in backups, whose restored stores begin a new log. */
-    static String entry(UUID token, String name) {
-        return "audit.webhook." + token + "." + name;
+    /** Tells the feeds of a store apart. */
+    static String id(UUID token, WebhookRow row) {
+        return token + "." + row.webhook().name();
     }
 
     long since() {
@@ -81,7 +86,7 @@ final class Feed {
             } else {
                 delivery.position = waiting.next();
             }
-            entries.save(tx, entry, delivery.encode());
+            entries.save(tx, entry, delivery);
             return message;
         });
     }
@@ -99,7 +104,7 @@ final class Feed {
                 problem.ifPresentOrElse(
                         why -> delivery.failed(AuditText.bounded(Printable.line(why)), pause, now),
                         () -> delivery.succeeded(now));
-                entries.save(tx, entry, delivery.encode());
+                entries.save(tx, entry, delivery);
             }
             return true;
         });
@@ -127,7 +132,6 @@ final class Feed {
 
     private Delivery load(StoreReader tx) {
         return entries.load(tx, entry)
-                .map(Delivery::decode)
                 .filter(delivery -> delivery.since == since)
                 .orElseGet(() -> new Delivery(since));
     }

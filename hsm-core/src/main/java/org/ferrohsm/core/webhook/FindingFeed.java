@@ -13,7 +13,6 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.ferrohsm.audit.cbor.CborWriter;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.cbor.RowFields;
 import org.ferrohsm.audit.log.LogEntries;
@@ -22,7 +21,8 @@ import org.ferrohsm.core.admin.FindingOperations.FindingMessage;
 import org.ferrohsm.core.governance.approval.Digests;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.StoreReader;
-import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /** Which findings one webhook is told (docs/spec/webhooks.md): each once, and every week what is urgent or has a deadline. */
 final class FindingFeed {
@@ -37,15 +37,16 @@ final class FindingFeed {
     /**
      * What is stored.
      *
+     * @param since when its webhook was added, which tells it from an earlier one with the same name
      * @param told when each finding was last delivered
      * @param sending the findings of the message that is on its way
      * @param taken when that was given out; 0 once it has been delivered
      */
-    private record State(Map<String, Long> told, List<String> sending, long taken) {}
+    private record State(long since, Map<String, Long> told, List<String> sending, long taken) {}
 
     private final Transactions store;
     private final LogEntries entries;
-    private final String entry;
+    private final StoreEntry<State> entry;
     private final long since;
 
     /** Those of the last look. A finding must last from one look to the next, so that a short failure calls nobody. */
@@ -54,7 +55,9 @@ final class FindingFeed {
     FindingFeed(Transactions store, LogEntries entries, UUID token, WebhookRow row) {
         this.store = store;
         this.entries = entries;
-        this.entry = "audit.webhook.findings." + token + "." + row.webhook().name();
+        this.entry = EntryKind.WEBHOOK_FINDINGS
+                .inStore(Feed.id(token, row))
+                .as(RowFields.codec(1, FindingFeed::encode, FindingFeed::decode));
         this.since = row.since();
     }
 
@@ -89,7 +92,7 @@ final class FindingFeed {
             if (!load(tx).equals(before)) {
                 return Optional.empty();
             }
-            save(tx, new State(told, keys, due.isEmpty() ? 0 : now));
+            entries.save(tx, entry, new State(since, told, keys, due.isEmpty() ? 0 : now));
             // A repeated attempt has the same id, and a reminder another.
             String id = entries.log(tx) + "_findings_" + digest(keys + " " + told);
             return due.isEmpty() ? Optional.empty() : Optional.of(new FindingMessage(id, label, due, now));
@@ -103,7 +106,7 @@ final class FindingFeed {
             if (state.taken == lease) {
                 Map<String, Long> told = new TreeMap<>(state.told);
                 state.sending.forEach(key -> told.put(key, lease));
-                save(tx, new State(told, List.of(), 0));
+                entries.save(tx, entry, new State(since, told, List.of(), 0));
             }
             return true;
         });
@@ -124,9 +127,9 @@ final class FindingFeed {
                 .formatHex(Digests.of("ferrohsm-finding-v1", text.getBytes(StandardCharsets.UTF_8)), 0, KEY_BYTES);
     }
 
-    private void save(StoreWriter tx, State state) {
+    private static RecordFields encode(State state) {
         RecordFields fields = RowFields.begin();
-        fields.put(2, since);
+        fields.put(2, state.since);
         fields.put(
                 3,
                 state.told.entrySet().stream()
@@ -134,21 +137,19 @@ final class FindingFeed {
                         .collect(Collectors.joining(" ")));
         fields.put(4, String.join(" ", state.sending));
         fields.put(5, state.taken);
-        entries.save(tx, entry, CborWriter.encode(fields.dictionary()));
+        return fields;
     }
 
     private State load(StoreReader tx) {
         return entries.load(tx, entry)
-                .flatMap(bytes -> RowFields.decode(bytes, this::decode))
-                .orElse(new State(Map.of(), List.of(), 0));
+                .filter(state -> state.since == since)
+                .orElse(new State(since, Map.of(), List.of(), 0));
     }
 
-    private Optional<State> decode(RecordFields fields) {
+    private static State decode(RecordFields fields) {
         Map<String, Long> told = RowFields.words(fields.text(3)).stream()
                 .map(word -> word.split(":", 2))
                 .collect(Collectors.toMap(pair -> pair[0], pair -> Long.valueOf(pair[1])));
-        return fields.number(2) == since
-                ? Optional.of(new State(told, RowFields.words(fields.text(4)), fields.number(5)))
-                : Optional.empty();
+        return new State(fields.number(2), told, RowFields.words(fields.text(4)), fields.number(5));
     }
 }

@@ -137,7 +137,7 @@ public final class Webhooks {
 
     private FindingFeed findingFeed(Holder holder) {
         return findingFeeds.compute(
-                Feed.entry(holder.token.id(), holder.row.webhook().name()),
+                Feed.id(holder.token.id(), holder.row),
                 (name, known) -> known != null && known.since() == holder.row.since()
                         ? known
                         : new FindingFeed(store, entries, holder.token.id(), holder.row));
@@ -145,7 +145,7 @@ public final class Webhooks {
 
     private Feed feed(UUID token, WebhookRow row) {
         return feeds.compute(
-                Feed.entry(token, row.webhook().name()),
+                Feed.id(token, row),
                 (name, known) -> known != null && known.since() == row.since()
                         ? known
                         : new Feed(store, entries, events, token, row));

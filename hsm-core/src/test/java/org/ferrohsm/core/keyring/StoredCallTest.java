@@ -222,6 +222,6 @@ class StoredCallTest {
     }
 
     private static StoredCall decode(String row) {
-        return CallFormat.decode(HEX.parseHex(row), StoredCall::decode);
+        return StoredCall.CODEC.decoder().apply(HEX.parseHex(row)).orElseThrow();
     }
 }

@@ -15,13 +15,14 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.store.entry.EntryKind;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class HashTreeTest {
-    private static final HashTree TREE = new HashTree("tree/");
+    private static final HashTree TREE = new HashTree(EntryKind.COUNT_PAGE);
     private static final byte[] EMPTY = new byte[0];
 
     private final Random random = new Random(20261218);
@@ -59,7 +60,7 @@ class HashTreeTest {
 
     private List<String> pages() {
         return sealed.store.read(tx -> tx.entryNames(SealedStore.TOKEN)).stream()
-                .filter(name -> name.startsWith("tree/"))
+                .filter(name -> name.startsWith(EntryKind.COUNT_PAGE.entryName("")))
                 .toList();
     }
 
@@ -119,7 +120,8 @@ class HashTreeTest {
         put(some(50));
         put(name, (byte) 1);
         for (int level = 0; level <= 4; level++) {
-            String page = "tree/" + HexFormat.of().formatHex(name).substring(0, level);
+            String page = EntryKind.COUNT_PAGE.entryName("")
+                    + HexFormat.of().formatHex(name).substring(0, level);
             assertTrue(pages().contains(page));
             byte[] before =
                     sealed.store.read(tx -> tx.entry(SealedStore.TOKEN, page)).orElseThrow();

@@ -28,7 +28,7 @@ class UnsavedKeysTest {
                     compare(UnsavedKeys.of(tx));
                 }
                 UnsavedKeys.saved(tx, Long.MAX_VALUE);
-                assertEquals(List.of(UnsavedKeys.ENTRY), tx.entryNames(Scopes.STORE));
+                assertEquals(List.of("audit.unsaved"), tx.entryNames(Scopes.STORE));
                 return true;
             });
         }

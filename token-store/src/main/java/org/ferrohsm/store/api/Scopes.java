@@ -10,9 +10,4 @@ public final class Scopes {
     public static final UUID STORE = new UUID(0, 0);
 
     private Scopes() {}
-
-    /** Whether an entry is part of the audit log's own state. */
-    public static boolean belongsToLog(UUID scope, String name) {
-        return scope.equals(STORE) && name.startsWith("audit.");
-    }
 }

@@ -22,7 +22,7 @@ public interface TokenStore extends AutoCloseable {
     /**
      * A number that changes with every commit, by this process or any other, before the commit's writer is told of its
      * success, and that never returns to an earlier value. Ask first, then read: what was read is right for as long as the
-     * answer stays the same. A commit that only changes {@linkplain Scopes#belongsToLog the audit log} may leave it as it is.
+     * answer stays the same. A commit that only changes the audit log and the entries that belong to it may leave it as it is.
      * Inside a {@link #read}, it is never the number of a commit that the snapshot lacks. A {@link #write} that sees the changes of
      * other writers of its commit gets a number of its own, which {@link #isUncommitted}.
      *

@@ -12,11 +12,11 @@ import java.util.UUID;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.IndexColumn;
 import org.ferrohsm.store.api.ObjectRow;
-import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreConflictException;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
+import org.ferrohsm.store.entry.EntryKind;
 import org.ferrohsm.store.support.Rows;
 import org.jspecify.annotations.Nullable;
 
@@ -279,7 +279,7 @@ final class PostgresWriter extends PostgresReader implements StoreWriter {
     }
 
     private void entryChanged(UUID scope, String name) {
-        if (Scopes.belongsToLog(scope, name)) {
+        if (EntryKind.belongsToLog(scope, name)) {
             changedLog = true;
         } else {
             changedData = true;

@@ -8,6 +8,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.store.api.Scopes;
+import org.ferrohsm.store.entry.EntryKind;
 
 /** Names a small value that most transactions read. Values of all kinds are bytes, so that one query can fetch any mixture. */
 record RowKey(Kind kind, UUID scope, String name) {
@@ -48,7 +49,7 @@ record RowKey(Kind kind, UUID scope, String name) {
 
     /** Whether it can change while the revision stays the same. */
     boolean belongsToLog() {
-        return kind == Kind.LAST_AUDIT || Scopes.belongsToLog(scope, name);
+        return kind == Kind.LAST_AUDIT || EntryKind.belongsToLog(scope, name);
     }
 
     /** The values of {@code keys}, in their order and in one round trip. */

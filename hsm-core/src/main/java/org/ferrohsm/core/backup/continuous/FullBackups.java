@@ -182,7 +182,7 @@ final class FullBackups implements AutoCloseable {
                 .orElseThrow(() -> Fault.DEVICE_ERROR.because("the store's notes of changed rows have been removed"));
         return new Snapshot(
                 parts.snapshots().write(tx, out, progress),
-                StateEntries.head(tx),
+                AuditHead.claimedBy(tx),
                 journal,
                 parts.keys().get().entry(),
                 millis);

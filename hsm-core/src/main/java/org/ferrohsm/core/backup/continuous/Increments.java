@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.continuous;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -15,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.ferrohsm.audit.log.AuditHead;
+import org.ferrohsm.audit.log.Checkpoints;
 import org.ferrohsm.audit.log.Segments;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditRecord;
@@ -27,7 +26,6 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.store.api.AuditRow;
-import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
 import org.jspecify.annotations.Nullable;
 
@@ -130,7 +128,7 @@ final class Increments {
     private Sealed seal(StoreReader tx, Chain chain) {
         // This authenticates the head, and with it every record that leads to it.
         parts.audit().id();
-        AuditHead head = StateEntries.head(tx);
+        AuditHead head = AuditHead.claimedBy(tx);
         Journal journal = Journal.load(parts.entries(), tx).orElseThrow(() -> new Gap(ChainReason.NO_NOTES));
         obstacle(tx, chain, Optional.of(journal), head.count()).ifPresent(why -> {
             throw new Gap(why);
@@ -160,10 +158,8 @@ final class Increments {
                         journal.last),
                 changes(tx, changed),
                 records(tx, end, head, noted),
-                tx.entry(Scopes.STORE, "audit.checkpoint")
-                        .map(text -> new String(text, UTF_8))
-                        .orElse(null),
-                StateEntries.encodedHead(tx));
+                Checkpoints.ENTRY.get(tx).orElse(null),
+                AuditHead.ENTRY.stored(tx).orElseThrow());
         byte[] file = increment.seal(parts.keys().get().current(), parts.random());
         if (file.length > Increment.MAX_BYTES) {
             throw new Gap(ChainReason.TOO_LARGE);

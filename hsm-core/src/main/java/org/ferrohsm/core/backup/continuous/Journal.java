@@ -11,10 +11,13 @@ import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /** Counts the {@linkplain Note notes}, which are numbered from 1, and says which of them need more than an increment. */
 final class Journal implements StateEntries.Encodable {
-    private static final String ENTRY = "journal";
+    private static final StoreEntry<Journal> ENTRY =
+            EntryKind.CHANGE_JOURNAL.inStore().as(StateEntries.codec(journal -> journal, Journal::read));
 
     /** Tells its numbers from those of a journal that was lost. */
     final UUID id;
@@ -47,7 +50,7 @@ final class Journal implements StateEntries.Encodable {
     }
 
     static Optional<Journal> load(StateEntries entries, StoreReader tx) {
-        return entries.load(tx, ENTRY, Journal::read);
+        return entries.load(tx, ENTRY);
     }
 
     void save(StateEntries entries, StoreWriter tx) {

@@ -15,6 +15,8 @@ import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * The rows that one transaction changed, and the records that it wrote. It has a hash of each row instead of its content, so a note
@@ -85,24 +87,23 @@ record Note(UUID journal, long firstRecord, long endRecord, List<Row> rows) impl
     }
 
     static Optional<Note> load(StateEntries entries, StoreReader tx, Journal journal, long number) {
-        return entries.load(
-                        tx,
-                        entry(number),
-                        in -> new Note(
-                                StateEntries.uuid(in), in.readLong(), in.readLong(), StateEntries.list(in, Row::read)))
-                .filter(note -> note.journal.equals(journal.id));
+        return entries.load(tx, entry(number)).filter(note -> note.journal.equals(journal.id));
     }
 
     void save(StateEntries entries, StoreWriter tx, long number) {
         entries.save(tx, entry(number), this);
     }
 
-    static void remove(StateEntries entries, StoreWriter tx, long number) {
-        entries.remove(tx, entry(number));
+    static void remove(StoreWriter tx, long number) {
+        entry(number).remove(tx);
     }
 
-    private static String entry(long number) {
-        return "note." + number;
+    private static StoreEntry<Note> entry(long number) {
+        return EntryKind.CHANGE_NOTE.inStore(number).as(StateEntries.codec(note -> note, Note::read));
+    }
+
+    private static Note read(DataInput in) throws IOException {
+        return new Note(StateEntries.uuid(in), in.readLong(), in.readLong(), StateEntries.list(in, Row::read));
     }
 
     @Override

@@ -11,9 +11,9 @@ import org.ferrohsm.core.backup.Change;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.ForwardingReader;
 import org.ferrohsm.store.api.ObjectRow;
-import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
+import org.ferrohsm.store.entry.EntryKind;
 
 /** A transaction that remembers what it has changed. */
 final class NotingWriter extends ForwardingReader implements StoreWriter {
@@ -66,14 +66,14 @@ final class NotingWriter extends ForwardingReader implements StoreWriter {
     @Override
     public void putEntry(UUID scope, String name, byte[] value) {
         tx.putEntry(scope, name, value);
-        if (!Scopes.belongsToLog(scope, name)) {
+        if (!EntryKind.belongsToLog(scope, name)) {
             note(Note.Kind.ENTRY, scope, name, new Change.Entry(scope, name, value), false);
         }
     }
 
     @Override
     public void removeEntry(UUID scope, String name) {
-        if (!Scopes.belongsToLog(scope, name) && tx.entry(scope, name).isPresent()) {
+        if (!EntryKind.belongsToLog(scope, name) && tx.entry(scope, name).isPresent()) {
             note(Note.Kind.ENTRY, scope, name, new Change.RemovedEntry(scope, name), false);
         }
         tx.removeEntry(scope, name);

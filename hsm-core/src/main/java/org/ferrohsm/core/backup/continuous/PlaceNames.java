@@ -9,22 +9,25 @@ import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /** The places that the log last recorded as the value of {@code backup.to}. */
 final class PlaceNames {
-    private static final String ENTRY = "places";
-    private static final String ORIGIN = "origin";
+    private static final StoreEntry<List<String>> ENTRY =
+            EntryKind.PLACE_SETTING.inStore("places").as(StateEntries.listCodec(PlaceNames::text, DataInput::readUTF));
+    private static final StoreEntry<String> ORIGIN =
+            EntryKind.PLACE_SETTING.inStore("origin").as(StateEntries.codec(PlaceNames::text, DataInput::readUTF));
 
     private PlaceNames() {}
 
     static List<String> load(StateEntries entries, StoreReader tx) {
-        return entries.load(tx, ENTRY, in -> StateEntries.list(in, DataInput::readUTF))
-                .orElse(List.of());
+        return entries.load(tx, ENTRY).orElse(List.of());
     }
 
     /** The configuration file that named them. */
     static String origin(StateEntries entries, StoreReader tx) {
-        return entries.load(tx, ORIGIN, DataInput::readUTF).orElse("");
+        return entries.load(tx, ORIGIN).orElse("");
     }
 
     /** Writes one record for each place that is new, and one for each that is no longer named. */
@@ -32,13 +35,12 @@ final class PlaceNames {
         List<String> before = load(entries, tx);
         names.stream().filter(name -> !before.contains(name)).forEach(name -> audit.append(tx, event(name, "added")));
         before.stream().filter(name -> !names.contains(name)).forEach(name -> audit.append(tx, event(name, "removed")));
-        entries.save(tx, ORIGIN, out -> out.writeUTF(origin));
-        entries.save(tx, ENTRY, out -> {
-            out.writeInt(names.size());
-            for (String name : names) {
-                out.writeUTF(name);
-            }
-        });
+        entries.save(tx, ORIGIN, origin);
+        entries.save(tx, ENTRY, names);
+    }
+
+    private static StateEntries.Encodable text(String text) {
+        return out -> out.writeUTF(text);
     }
 
     private static AuditEvent event(String name, String change) {

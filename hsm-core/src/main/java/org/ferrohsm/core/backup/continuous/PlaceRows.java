@@ -18,6 +18,8 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.token.BackupHistory;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /** The transactions that change what the store knows of one place. Each checks that no other process was faster. */
 final class PlaceRows {
@@ -95,18 +97,19 @@ final class PlaceRows {
 
     /** Oldest first. */
     List<Earlier> earlier(StoreReader tx) {
-        return entries.load(tx, earlierEntry(), in -> StateEntries.list(in, Earlier::read))
-                .orElseGet(ArrayList::new);
+        return entries.load(tx, earlierEntry()).orElseGet(ArrayList::new);
     }
 
     void changeEarlier(StoreWriter tx, Consumer<List<Earlier>> change) {
         List<Earlier> earlier = earlier(tx);
         change.accept(earlier);
-        entries.save(tx, earlierEntry(), out -> StateEntries.write(out, earlier));
+        entries.save(tx, earlierEntry(), earlier);
     }
 
-    private String earlierEntry() {
-        return PlaceState.entry(place) + ".earlier";
+    private StoreEntry<List<Earlier>> earlierEntry() {
+        return EntryKind.EARLIER_CHAINS
+                .inStore(PlaceState.id(place))
+                .as(StateEntries.listCodec(earlier -> earlier, Earlier::read));
     }
 
     /** Notes that the place has one more increment. Returns whether that is the end of its current chain. */
@@ -221,7 +224,7 @@ final class PlaceRows {
         long end = Math.min(Math.min(needed, journal.last), journal.removed + NOTES_REMOVED_AT_ONCE);
         if (end > journal.removed) {
             while (journal.removed < end) {
-                Note.remove(entries, tx, ++journal.removed);
+                Note.remove(tx, ++journal.removed);
             }
             journal.save(entries, tx);
         }

@@ -13,6 +13,8 @@ import java.util.UUID;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 import org.jspecify.annotations.Nullable;
 
 /** What all processes of a store know of one place. */
@@ -63,16 +65,22 @@ final class PlaceState implements StateEntries.Encodable {
     }
 
     static PlaceState load(StateEntries entries, StoreReader tx, String place) {
-        return entries.load(tx, entry(place), in -> new PlaceState(place).read(in))
-                .orElseGet(() -> new PlaceState(place));
+        return entries.load(tx, entry(place)).orElseGet(() -> new PlaceState(place));
     }
 
     void save(StateEntries entries, StoreWriter tx) {
         entries.save(tx, entry(place), this);
     }
 
-    static String entry(String place) {
-        return "place." + Digest.of(place.getBytes(UTF_8)).hex().substring(0, 32);
+    private static StoreEntry<PlaceState> entry(String place) {
+        return EntryKind.PLACE_STATE
+                .inStore(id(place))
+                .as(StateEntries.codec(state -> state, in -> new PlaceState(place).read(in)));
+    }
+
+    /** What stands for a place in the names of entries. */
+    static String id(String place) {
+        return Digest.of(place.getBytes(UTF_8)).hex().substring(0, 32);
     }
 
     boolean hasWorker(long now) {

@@ -12,21 +12,21 @@ import java.io.DataOutput;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.ferrohsm.audit.cbor.CborException;
+import java.util.function.Function;
 import org.ferrohsm.audit.log.AuditHead;
-import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.token.MacSealer;
 import org.ferrohsm.crypto.primitive.Binding;
-import org.ferrohsm.crypto.primitive.HmacSha256;
-import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.Sealer;
+import org.ferrohsm.store.entry.StoreEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,8 +34,7 @@ import org.jspecify.annotations.Nullable;
  * and to the log. One that is not authentic counts as missing, which at worst causes a full backup.
  */
 public final class StateEntries {
-    private static final String PREFIX = "audit.backup.";
-    private static final String HEAD = "audit.head";
+    private static final String PREFIX = EntryKind.PLACE_SETTING.entryName("");
     private static final int FORMAT = 1;
 
     public interface Encodable {
@@ -60,22 +59,27 @@ public final class StateEntries {
 
     UUID log(StoreReader tx) {
         UUID known = log;
-        return known != null ? known : head(tx).log();
+        return known != null ? known : AuditHead.claimedBy(tx).log();
     }
 
-    static byte[] encodedHead(StoreReader tx) {
-        return tx.entry(Scopes.STORE, HEAD).orElse(new byte[0]);
+    /** The codec for such an entry. A malformed one counts as missing. */
+    public static <T> EntryCodec<T> codec(Function<T, Encodable> encoder, Decoder<T> decoder) {
+        return new EntryCodec<>(EntryKind.Encoding.DATA_STREAM, content -> encode(encoder.apply(content)), bytes -> {
+            try {
+                DataInput in = new DataInputStream(new ByteArrayInputStream(bytes));
+                return in.readByte() == FORMAT ? Optional.of(decoder.read(in)) : Optional.empty();
+            } catch (IOException e) {
+                return Optional.empty();
+            }
+        });
     }
 
-    static AuditHead head(StoreReader tx) {
-        try {
-            return AuditHead.parse(encodedHead(tx));
-        } catch (CborException e) {
-            throw Fault.DEVICE_ERROR.because("the audit log's head is missing or damaged", e);
-        }
+    /** The codec for an entry that holds a list. */
+    public static <T> EntryCodec<List<T>> listCodec(Function<T, Encodable> encoder, Decoder<T> decoder) {
+        return codec(items -> out -> write(out, items.stream().map(encoder).toList()), in -> list(in, decoder));
     }
 
-    public void save(StoreWriter tx, String name, Encodable content) {
+    private static byte[] encode(Encodable content) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         bytes.write(FORMAT);
         try {
@@ -83,38 +87,21 @@ public final class StateEntries {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        bytes.writeBytes(mac(tx, name, bytes.toByteArray()));
-        tx.putEntry(Scopes.STORE, PREFIX + name, bytes.toByteArray());
+        return bytes.toByteArray();
     }
 
-    public <T> Optional<T> load(StoreReader tx, String name, Decoder<T> decoder) {
-        byte[] stored = tx.entry(Scopes.STORE, PREFIX + name).orElse(new byte[0]);
-        int length = stored.length - HmacSha256.LENGTH;
-        if (length < 1
-                || stored[0] != FORMAT
-                || !MessageDigest.isEqual(
-                        mac(tx, name, Arrays.copyOf(stored, length)),
-                        Arrays.copyOfRange(stored, length, stored.length))) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(decoder.read(new DataInputStream(new ByteArrayInputStream(stored, 1, length - 1))));
-        } catch (IOException e) {
-            return Optional.empty();
-        }
+    public <T> void save(StoreWriter tx, StoreEntry<T> entry, T content) {
+        entry.put(tx, sealer(tx, entry), content);
     }
 
-    void remove(StoreWriter tx, String name) {
-        tx.removeEntry(Scopes.STORE, PREFIX + name);
+    public <T> Optional<T> load(StoreReader tx, StoreEntry<T> entry) {
+        return entry.get(tx, sealer(tx, entry));
     }
 
-    private byte[] mac(StoreReader tx, String name, byte[] content) {
-        return root.stateMac(
-                Binding.of("ferrohsm backup state")
-                        .with(log(tx))
-                        .with(name.getBytes(UTF_8))
-                        .bytes(),
-                content);
+    private Sealer sealer(StoreReader tx, StoreEntry<?> entry) {
+        byte[] name = entry.name().substring(PREFIX.length()).getBytes(UTF_8);
+        return new MacSealer(content -> root.stateMac(
+                Binding.of("ferrohsm backup state").with(log(tx)).with(name).bytes(), content));
     }
 
     static void write(DataOutput out, UUID id) throws IOException {

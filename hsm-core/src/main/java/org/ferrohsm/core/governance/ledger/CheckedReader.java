@@ -13,20 +13,19 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.ferrohsm.core.token.EntryKind;
 import org.ferrohsm.core.token.HashTree;
 import org.ferrohsm.core.token.ListedObject;
-import org.ferrohsm.store.api.AuditRow;
+import org.ferrohsm.store.api.ForwardingReader;
 import org.ferrohsm.store.api.IndexColumn;
 import org.ferrohsm.store.api.ObjectPosition;
 import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.Scopes;
-import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.TokenRow;
 import org.ferrohsm.store.api.TokenStore;
+import org.ferrohsm.store.entry.EntryKind;
 
 /** The reads of one transaction of a {@link CheckedStore}. Each fails with DEVICE_ERROR where the store's answer is not the true one. */
-class CheckedReader implements StoreReader {
+class CheckedReader extends ForwardingReader {
     /** Pages that are derived from the rows are missing, and this transaction cannot write them. */
     static final class NeedsRepair extends RuntimeException {
         private static final long serialVersionUID = 1;
@@ -47,10 +46,11 @@ class CheckedReader implements StoreReader {
 
     private final CheckedStore store;
 
-    CheckedReader(CheckedStore store, StoreReader raw) {
+    CheckedReader(CheckedStore store, RepeatedReads unchecked) {
+        super(unchecked);
         this.store = store;
         this.coverage = store.coverage;
-        this.unchecked = new RepeatedReads(raw);
+        this.unchecked = unchecked;
     }
 
     /** What the log says of a token, perhaps from another snapshot of the same revision. */
@@ -220,20 +220,5 @@ class CheckedReader implements StoreReader {
         } else {
             unchecked.forEachObject(token, visitor);
         }
-    }
-
-    @Override
-    public long countObjects(UUID token) {
-        return unchecked.countObjects(token);
-    }
-
-    @Override
-    public OptionalLong lastAudit() {
-        return unchecked.lastAudit();
-    }
-
-    @Override
-    public List<AuditRow> audit(long fromSeq, int limit) {
-        return unchecked.audit(fromSeq, limit);
     }
 }

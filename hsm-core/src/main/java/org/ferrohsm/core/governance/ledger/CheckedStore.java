@@ -57,7 +57,7 @@ public final class CheckedStore extends StoreLayer {
         if (joined != null) {
             return work.apply(joined);
         }
-        Function<StoreReader, T> checked = tx -> run(new CheckedReader(this, tx), work);
+        Function<StoreReader, T> checked = tx -> run(new CheckedReader(this, new RepeatedReads(tx)), work);
         try {
             return isLookup ? raw.lookup(checked) : raw.read(checked);
         } catch (CheckedReader.NeedsRepair e) {

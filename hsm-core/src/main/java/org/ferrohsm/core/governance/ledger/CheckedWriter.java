@@ -11,13 +11,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.ferrohsm.core.token.EntryKind;
 import org.ferrohsm.core.token.HashTree;
 import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
+import org.ferrohsm.store.entry.EntryKind;
 
 /**
  * The writes of one transaction of a {@link CheckedStore}. The trees of a covered token follow what is written, never what is read
@@ -36,7 +36,7 @@ final class CheckedWriter extends CheckedReader implements StoreWriter {
     private final Set<UUID> checkedStates = new HashSet<>();
 
     CheckedWriter(CheckedStore store, StoreWriter raw) {
-        super(store, raw);
+        super(store, new RepeatedReads(raw));
         this.raw = raw;
     }
 

@@ -26,6 +26,7 @@ import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
+import org.ferrohsm.store.entry.EntryKind;
 
 /**
  * The state that covers all rows of a token that decide, once its policy has version 2 (ADR 79). The book has the digest of the
@@ -34,10 +35,9 @@ import org.ferrohsm.store.api.TokenRow;
  * <p>The transactions that it is given are those of the store itself, unchecked.
  */
 public final class Coverage implements TokenStates {
-    private static final String POLICY = "policy";
 
     /** The entry whose change can bring a token under this state. */
-    static final String POLICY_ENTRY = RowSealer.PREFIX + POLICY;
+    static final String POLICY_ENTRY = EntryKind.POLICY.entryName();
 
     final Ledger ledger;
     final StateRoot stateRoot;
@@ -62,7 +62,7 @@ public final class Coverage implements TokenStates {
      */
     public void verify(StoreReader tx, UUID token) {
         Confirmed confirmed = ledger.confirm(tx, token);
-        ledger.read(tx, token).ifPresent(state -> state.forEach((name, hint) -> state.row(tx, name)));
+        ledger.read(tx, token).ifPresent(state -> state.verify(tx));
         if (confirmed.isCovered()) {
             requireObjects(tx, token, confirmed.objects());
             verifiedItems(tx, token, tx.entryNames(token), confirmed);
@@ -111,12 +111,12 @@ public final class Coverage implements TokenStates {
         if (book.map(GovernanceState::changes).orElse(0L) != logged.change()) {
             return Optional.of("governance");
         }
-        book.ifPresent(state -> state.forEach((name, hint) -> state.row(tx, name)));
+        book.ifPresent(state -> state.verify(tx));
         return book.filter(state -> hasOtherEntries(tx, token, state)).map(state -> "PINs, logins or key records");
     }
 
     private boolean hasOtherEntries(StoreReader tx, UUID token, GovernanceState book) {
-        return book.hint(Ledger.ENTRIES)
+        return book.hint(EntryKind.ENTRY_DIGEST.in(token))
                 .filter(digest ->
                         !Arrays.equals(digest, entries.digestOf(EntryTree.items(tx, token, tx.entryNames(token)))))
                 .isPresent();
@@ -169,7 +169,7 @@ public final class Coverage implements TokenStates {
     /** Begins to cover a token if the policy that the transaction has stored asks for that. */
     void begin(StoreWriter tx, UUID token) {
         boolean isDue = ledger.read(tx, token)
-                .flatMap(state -> state.row(tx, POLICY))
+                .flatMap(state -> state.row(tx, state.policy()))
                 .filter(text -> PolicyReader.read(text).administersEverything())
                 .isPresent();
         if (isDue) {
@@ -191,7 +191,7 @@ public final class Coverage implements TokenStates {
     /** Puts the digest of the entries into the book, with a record of that. */
     void record(StoreWriter tx, UUID token, byte[] digest) {
         GovernanceState state = ledger.read(tx, token).orElseThrow();
-        state.put(tx, Ledger.ENTRIES, new byte[0], digest);
+        state.put(tx, EntryKind.ENTRY_DIGEST.in(token), new byte[0], digest);
         ledger.save(tx, state, List.of(AuditEvent.of(AuditAction.ENTRY_STATE)));
     }
 

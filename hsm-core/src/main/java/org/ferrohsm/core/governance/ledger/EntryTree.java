@@ -9,13 +9,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.UUID;
-import org.ferrohsm.core.token.EntryKind;
 import org.ferrohsm.core.token.HashTree;
+import org.ferrohsm.core.token.PinRow;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
+import org.ferrohsm.store.entry.EntryKind;
 
 /** A hash tree of a token's own row and of its entries that {@linkplain EntryKind#isCovered are covered} (docs/spec/seal.md). */
 final class EntryTree {
@@ -24,7 +25,7 @@ final class EntryTree {
 
     private static final byte[] NOTHING = new byte[0];
 
-    private final HashTree tree = HashTree.remembering("entries/");
+    private final HashTree tree = HashTree.remembering(EntryKind.ENTRY_PAGE);
 
     /**
      * Whether an entry is as the tree with this digest has it, or is missing in both.
@@ -77,7 +78,7 @@ final class EntryTree {
     private static byte[] item(String name, Optional<byte[]> value) {
         return value.map(bytes -> Binding.of("ferrohsm entry")
                         .with(name.getBytes(UTF_8))
-                        .with(EntryKind.coveredPart(name, bytes))
+                        .with(PinRow.withoutTries(name, bytes))
                         .bytes())
                 .map(bound -> Arrays.copyOf(HostJce.sha256().digest(bound), HashTree.DIGEST))
                 .orElse(NOTHING);

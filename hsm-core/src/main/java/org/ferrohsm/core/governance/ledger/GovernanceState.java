@@ -20,6 +20,9 @@ import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +34,7 @@ public final class GovernanceState {
     private static final long FIRST_FORMAT = 1;
 
     private static final long FORMAT = 2;
-    private static final HashTree COUNTS = new HashTree("governance/counts/");
+    private static final HashTree COUNTS = new HashTree(EntryKind.COUNT_PAGE);
     private static final int DIGEST = 32;
 
     private final UUID token;
@@ -166,70 +169,98 @@ public final class GovernanceState {
         return recorded;
     }
 
+    /** The entry with the text of the policy. */
+    public StoreEntry<byte[]> policy() {
+        return entry(EntryKind.POLICY).as(EntryCodec.EXACT_TEXT);
+    }
+
+    /** One of this token's entries. {@code ids} stand for the stars in its name. */
+    public StoreEntry<byte[]> entry(EntryKind kind, Object... ids) {
+        return kind.in(token, ids);
+    }
+
     /**
-     * A row.
+     * A row of the book, empty if the book has none with that name.
      *
      * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR if it is gone or is not as it was written
      */
-    public Optional<byte[]> row(StoreReader tx, String name) {
-        byte[] mark = mark(name);
-        if (mark == null) {
-            return Optional.empty();
-        }
-        byte[] sealed = sealer.stored(tx, token, name)
+    public <T> Optional<T> row(StoreReader tx, StoreEntry<T> entry) {
+        String name = RowSealer.rowName(entry.name());
+        return Optional.ofNullable(mark(name)).flatMap(mark -> entry.open(verified(tx, name, mark), sealer));
+    }
+
+    /** Reads every row of the book, also those that only a later release knows. It fails as {@link #row} does. */
+    public void verify(StoreReader tx) {
+        forEachMark("", (name, mark) -> sealer.open(token, name, verified(tx, name, mark)));
+    }
+
+    private byte[] verified(StoreReader tx, String name, byte[] mark) {
+        byte[] sealed = tx.entry(token, RowSealer.entryName(name))
                 .orElseThrow(() -> Fault.DEVICE_ERROR.because("governance of token " + token + " has lost its row "
                         + name + ": the store has been changed or damaged"));
         if (!Arrays.equals(HostJce.sha256().digest(sealed), Arrays.copyOf(mark, DIGEST))) {
             throw Fault.DEVICE_ERROR.because("row " + name + " of the governance of token " + token
                     + " is not the one that was written last: the store has been changed or damaged");
         }
-        return Optional.of(sealer.open(token, name, sealed));
+        return sealed;
     }
 
     /** The hint of a row, empty if there is no such row. */
-    public Optional<byte[]> hint(String name) {
-        return Optional.ofNullable(mark(name)).map(mark -> Arrays.copyOfRange(mark, DIGEST, mark.length));
+    public Optional<byte[]> hint(StoreEntry<?> entry) {
+        return Optional.ofNullable(mark(RowSealer.rowName(entry.name()))).map(GovernanceState::hintIn);
+    }
+
+    private static byte[] hintIn(byte[] mark) {
+        return Arrays.copyOfRange(mark, DIGEST, mark.length);
     }
 
     private byte @Nullable [] mark(String name) {
         return rows.get(new CborValue.Text(name)) instanceof CborValue.Bytes mark ? mark.value() : null;
     }
 
-    /** Visits the name and the digest of each row, without changing any. No other row has that digest, in any token. */
-    public void forEachDigest(BiConsumer<String, ByteBuffer> visitor) {
-        rows.forEach((name, mark) -> visitor.accept(
-                ((CborValue.Text) name).value(), ByteBuffer.wrap(((CborValue.Bytes) mark).value(), 0, DIGEST)));
+    /** Visits the id and the digest of each row of a kind. No other row has that digest, in any token. */
+    public void forEachDigest(EntryKind kind, BiConsumer<String, ByteBuffer> visitor) {
+        forEachMark(
+                RowSealer.rowName(kind.entryName("")),
+                (id, mark) -> visitor.accept(id, ByteBuffer.wrap(mark, 0, DIGEST)));
     }
 
-    /**
-     * Which rows there are, with their hints.
-     *
-     * @param visitor gets name and hint
-     */
-    public void forEach(BiConsumer<String, byte[]> visitor) {
-        new TreeMap<>(rows).forEach((name, value) -> {
-            byte[] mark = ((CborValue.Bytes) value).value();
-            visitor.accept(((CborValue.Text) name).value(), Arrays.copyOfRange(mark, DIGEST, mark.length));
+    /** The rows of a kind: their hints, by the ids that stand for the star in their names. It is a copy. */
+    public SortedMap<String, byte[]> hints(EntryKind kind) {
+        SortedMap<String, byte[]> hints = new TreeMap<>();
+        forEachMark(RowSealer.rowName(kind.entryName("")), (id, mark) -> hints.put(id, hintIn(mark)));
+        return hints;
+    }
+
+    private void forEachMark(String prefix, BiConsumer<String, byte[]> visitor) {
+        rows.forEach((key, mark) -> {
+            String name = ((CborValue.Text) key).value();
+            if (name.startsWith(prefix)) {
+                visitor.accept(name.substring(prefix.length()), ((CborValue.Bytes) mark).value());
+            }
         });
     }
 
     /**
-     * Puts or replaces a row.
+     * Puts or replaces a row of the book.
      *
      * @param hint short bytes to find it by
      */
-    public void put(StoreWriter tx, String name, byte[] plain, byte[] hint) {
-        byte[] sealed = sealer.seal(tx, token, name, plain);
-        byte[] mark = Arrays.copyOf(HostJce.sha256().digest(sealed), DIGEST + hint.length);
+    public <T> void put(StoreWriter tx, StoreEntry<T> entry, T content, byte[] hint) {
+        byte[] mark = Arrays.copyOf(HostJce.sha256().digest(entry.put(tx, sealer, content)), DIGEST + hint.length);
         System.arraycopy(hint, 0, mark, DIGEST, hint.length);
-        rows.put(new CborValue.Text(name), new CborValue.Bytes(mark));
+        rows.put(key(entry), new CborValue.Bytes(mark));
     }
 
     /** Takes a row away; nothing happens if there is none. */
-    public void remove(StoreWriter tx, String name) {
-        if (rows.remove(new CborValue.Text(name)) != null) {
-            sealer.remove(tx, token, name);
+    public void remove(StoreWriter tx, StoreEntry<?> entry) {
+        if (rows.remove(key(entry)) != null) {
+            entry.remove(tx);
         }
+    }
+
+    private static CborValue.Text key(StoreEntry<?> entry) {
+        return new CborValue.Text(RowSealer.rowName(entry.name()));
     }
 
     /** What stands for a key's value in the names of counts. */
@@ -253,28 +284,21 @@ public final class GovernanceState {
     }
 
     /** Puts a row's last version, which nothing depends on any more. */
-    public void retire(StoreWriter tx, String name, byte[] plain) {
-        sealer.seal(tx, token, name, plain);
-        rows.remove(new CborValue.Text(name));
+    public <T> void retire(StoreWriter tx, StoreEntry<T> entry, T content) {
+        entry.put(tx, sealer, content);
+        rows.remove(key(entry));
     }
 
-    /** Puts a row on which nothing is decided: that it can be taken away does no more harm than the loss of a process. */
-    public void putBeside(StoreWriter tx, String name, byte[] plain) {
-        sealer.seal(tx, token, name, plain);
+    /** Puts an entry that is sealed like a row, but is not in the book. Its kind says what else protects it. */
+    public <T> void putBeside(StoreWriter tx, StoreEntry<T> entry, T content) {
+        if (entry.kind().trust() == EntryKind.Trust.IN_BOOK) {
+            throw new IllegalArgumentException(entry.kind() + " is declared to be in the book");
+        }
+        entry.put(tx, sealer, content);
     }
 
-    /** A row of {@link #putBeside}, empty if there is none. */
-    public Optional<byte[]> beside(StoreReader tx, String name) {
-        return sealer.stored(tx, token, name).map(row -> sealer.open(token, name, row));
-    }
-
-    /** Removes a row of {@link #putBeside}; nothing happens if there is none. */
-    public void removeBeside(StoreWriter tx, String name) {
-        sealer.remove(tx, token, name);
-    }
-
-    /** A row that has been retired, empty if there is none. */
-    public Optional<byte[]> retired(StoreReader tx, String name) {
-        return mark(name) != null ? Optional.empty() : beside(tx, name);
+    /** An entry of {@link #putBeside} or {@link #retire}, empty if there is none. Nothing here shows that it is the last one. */
+    public <T> Optional<T> beside(StoreReader tx, StoreEntry<T> entry) {
+        return entry.get(tx, sealer);
     }
 }

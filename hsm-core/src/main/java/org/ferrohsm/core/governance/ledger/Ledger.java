@@ -21,22 +21,20 @@ import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryCodec;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * The storage of tokens' governance. Each change is numbered, and its number goes into the audit record of the same transaction. An
  * earlier state that is put back is noticed, because the log has a later number.
  */
 public final class Ledger {
-    /** The row, and among a token's entries the place, of the book itself. */
-    public static final String BOOK = "book";
 
     /** The detail of an audit record that holds the change's number. */
     public static final String CHANGE = TokenSummary.CHANGE;
 
-    static final String BOOK_ENTRY = RowSealer.PREFIX + BOOK;
-
-    /** The row of the book whose hint is the digest of the token's {@link EntryTree}. */
-    static final String ENTRIES = "entries";
+    static final String BOOK_ENTRY = EntryKind.BOOK.entryName();
 
     static final String WAY_OUT =
             "nothing has been erased: undo what was done to the store, or run `ferrohsm backup restore` into a new one;"
@@ -78,7 +76,8 @@ public final class Ledger {
         Optional<Decoded> book = stored(tx, token);
         return new Confirmed(
                 book.map(Decoded::row).orElse(new byte[0]),
-                book.flatMap(known -> known.state.hint(ENTRIES)).orElse(null),
+                book.flatMap(known -> known.state.hint(EntryKind.ENTRY_DIGEST.in(token)))
+                        .orElse(null),
                 logged(tx, token, book).stateRoot());
     }
 
@@ -130,12 +129,18 @@ public final class Ledger {
         return stored(tx, token).map(known -> known.state.reopened(time));
     }
 
+    private StoreEntry<GovernanceState> book(UUID token) {
+        return EntryKind.BOOK
+                .in(token)
+                .as(EntryCodec.cbor(GovernanceState::encode, plain -> GovernanceState.decode(token, sealer, plain)));
+    }
+
     private Optional<Decoded> stored(StoreReader tx, UUID token) {
-        return sealer.stored(tx, token, BOOK).map(row -> {
+        return EntryKind.BOOK.in(token).stored(tx).map(row -> {
             try {
                 Decoded known = decoded.get(token);
                 if (known == null || !Arrays.equals(known.row, row)) {
-                    known = new Decoded(row, GovernanceState.decode(token, sealer, sealer.open(token, BOOK, row)));
+                    known = new Decoded(row, book(token).open(row, sealer).orElseThrow());
                     decoded.put(token, known);
                 }
                 return known;
@@ -167,6 +172,6 @@ public final class Ledger {
         }
         long first = audit.append(tx, records);
         GovernanceState saved = state.changed(first + records.size() - 1);
-        decoded.put(state.token(), new Decoded(sealer.seal(tx, state.token(), BOOK, saved.encode()), saved));
+        decoded.put(state.token(), new Decoded(book(state.token()).put(tx, sealer, saved), saved));
     }
 }

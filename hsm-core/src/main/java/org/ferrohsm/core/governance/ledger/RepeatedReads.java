@@ -12,13 +12,14 @@ import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.ForwardingReader;
 import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.entry.EntryKind;
 
 /**
  * A transaction that reads the book, the state root and the end of the log only once. That saves queries, and what is used is then
  * what was checked.
  */
 final class RepeatedReads extends ForwardingReader {
-    private static final Set<String> NAMES = Set.of(Ledger.BOOK_ENTRY, StateRoot.ENTRY, "audit.head");
+    private static final Set<String> NAMES = Set.of(Ledger.BOOK_ENTRY, StateRoot.ENTRY, EntryKind.LOG_HEAD.entryName());
 
     private final Map<String, Map<UUID, Optional<byte[]>>> values = new HashMap<>();
     private List<AuditRow> lastPage = List.of();

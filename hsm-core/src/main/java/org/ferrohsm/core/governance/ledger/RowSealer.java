@@ -15,12 +15,13 @@ import org.ferrohsm.crypto.object.SharedKey;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.Envelope;
 import org.ferrohsm.crypto.primitive.Hkdf;
-import org.ferrohsm.store.api.StoreReader;
-import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.Sealer;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /** Seals governance rows, each bound to its token and its name, under a key of the token alone. */
-public final class RowSealer {
-    static final String PREFIX = "governance/";
+public final class RowSealer implements Sealer {
+    private static final String PREFIX = "governance/";
 
     private final RootKey root;
     private final SecureRandom random;
@@ -30,17 +31,30 @@ public final class RowSealer {
         this.random = random;
     }
 
-    Optional<byte[]> stored(StoreReader tx, UUID token, String name) {
-        return tx.entry(token, PREFIX + name);
+    /** What the book calls an entry. */
+    static String rowName(String entry) {
+        return entry.substring(PREFIX.length());
     }
 
-    /** Seals and stores; gives what was stored. */
-    byte[] seal(StoreWriter tx, UUID token, String name, byte[] plain) {
-        try (SecretBytes key = key(token)) {
-            byte[] sealed = Envelope.seal(key, associated(token, name), plain, random);
-            tx.putEntry(token, PREFIX + name, sealed);
-            return sealed;
+    static String entryName(String row) {
+        return PREFIX + row;
+    }
+
+    @Override
+    public EntryKind.Sealing sealing() {
+        return EntryKind.Sealing.GOVERNANCE_KEY;
+    }
+
+    @Override
+    public byte[] seal(StoreEntry<?> entry, byte[] plain) {
+        try (SecretBytes key = key(entry.scope())) {
+            return Envelope.seal(key, associated(entry.scope(), rowName(entry.name())), plain, random);
         }
+    }
+
+    @Override
+    public Optional<byte[]> open(StoreEntry<?> entry, byte[] stored) {
+        return Optional.of(open(entry.scope(), rowName(entry.name()), stored));
     }
 
     /** What stands for a key's value in counts; a public key is counted by itself. */
@@ -50,13 +64,9 @@ public final class RowSealer {
                 : KeyBindings.valueName(root, token, key);
     }
 
-    void remove(StoreWriter tx, UUID token, String name) {
-        tx.removeEntry(token, PREFIX + name);
-    }
-
     /** The content of an entry that is read outside its store. Nothing shows that it is the last one. */
     public static byte[] openEntry(RootKey root, UUID token, String entry, byte[] sealed) {
-        return new RowSealer(root, new SecureRandom()).open(token, entry.substring(PREFIX.length()), sealed);
+        return new RowSealer(root, new SecureRandom()).open(token, rowName(entry), sealed);
     }
 
     byte[] open(UUID token, String name, byte[] sealed) {

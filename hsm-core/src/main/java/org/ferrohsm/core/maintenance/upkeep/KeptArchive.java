@@ -18,6 +18,8 @@ import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * An archive, or the ZIP file beside one, that the store has put into its places.
@@ -26,7 +28,8 @@ import org.ferrohsm.store.api.StoreWriter;
  * @param lostMillis when it was first found in none of them; 0 while one has it
  */
 record KeptArchive(String name, long size, String sha256, long lostMillis) implements StateEntries.Encodable {
-    private static final String ENTRY = "archives";
+    private static final StoreEntry<List<KeptArchive>> ENTRY =
+            EntryKind.KEPT_ARCHIVES.inStore().as(StateEntries.listCodec(archive -> archive, KeptArchive::read));
 
     /** Reads a file to its end, and closes it. */
     static KeptArchive of(String name, InputStream content) throws IOException {
@@ -48,14 +51,13 @@ record KeptArchive(String name, long size, String sha256, long lostMillis) imple
 
     /** Oldest first. */
     static List<KeptArchive> load(StateEntries entries, StoreReader tx) {
-        return entries.load(tx, ENTRY, in -> StateEntries.list(in, KeptArchive::read))
-                .orElseGet(ArrayList::new);
+        return entries.load(tx, ENTRY).orElseGet(ArrayList::new);
     }
 
     static void change(StateEntries entries, StoreWriter tx, Consumer<List<KeptArchive>> change) {
         List<KeptArchive> all = load(entries, tx);
         change.accept(all);
-        entries.save(tx, ENTRY, out -> StateEntries.write(out, all));
+        entries.save(tx, ENTRY, all);
     }
 
     @Override

@@ -3,6 +3,7 @@
 package org.ferrohsm.core.maintenance.upkeep;
 
 import java.io.DataInput;
+import java.io.DataOutput;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +12,8 @@ import org.ferrohsm.core.admin.Maintenance.Step;
 import org.ferrohsm.core.backup.continuous.StateEntries;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * What the store remembers of maintenance, for its findings. Times are in milliseconds since 1970.
@@ -20,12 +23,16 @@ import org.ferrohsm.store.api.StoreWriter;
  * @param unfinished the steps of the last run that failed, or were left to a person
  */
 public record LastRun(long millis, long verifiedMillis, List<Step> unfinished) {
-    private static final String ENTRY = "maintenance";
+    private static final StoreEntry<LastRun> ENTRY =
+            EntryKind.LAST_MAINTENANCE.inStore().as(StateEntries.codec(run -> run::write, LastRun::read));
     private static final int LONGEST_TEXT = 2000;
 
     static Optional<LastRun> load(StateEntries entries, StoreReader tx) {
-        return entries.load(
-                tx, ENTRY, in -> new LastRun(in.readLong(), in.readLong(), StateEntries.list(in, LastRun::step)));
+        return entries.load(tx, ENTRY);
+    }
+
+    private static LastRun read(DataInput in) throws IOException {
+        return new LastRun(in.readLong(), in.readLong(), StateEntries.list(in, LastRun::step));
     }
 
     private static Step step(DataInput in) throws IOException {
@@ -33,15 +40,17 @@ public record LastRun(long millis, long verifiedMillis, List<Step> unfinished) {
     }
 
     void save(StateEntries entries, StoreWriter tx) {
-        entries.save(tx, ENTRY, out -> {
-            out.writeLong(millis);
-            out.writeLong(verifiedMillis);
-            out.writeInt(unfinished.size());
-            for (Step step : unfinished) {
-                out.writeUTF(step.name());
-                out.writeBoolean(step.outcome() == Outcome.FAILED);
-                out.writeUTF(step.text().substring(0, Math.min(step.text().length(), LONGEST_TEXT)));
-            }
-        });
+        entries.save(tx, ENTRY, this);
+    }
+
+    private void write(DataOutput out) throws IOException {
+        out.writeLong(millis);
+        out.writeLong(verifiedMillis);
+        out.writeInt(unfinished.size());
+        for (Step step : unfinished) {
+            out.writeUTF(step.name());
+            out.writeBoolean(step.outcome() == Outcome.FAILED);
+            out.writeUTF(step.text().substring(0, Math.min(step.text().length(), LONGEST_TEXT)));
+        }
     }
 }

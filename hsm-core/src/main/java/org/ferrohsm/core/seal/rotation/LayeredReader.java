@@ -8,20 +8,20 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootKeys;
-import org.ferrohsm.store.api.AuditRow;
+import org.ferrohsm.store.api.ForwardingReader;
 import org.ferrohsm.store.api.IndexColumn;
 import org.ferrohsm.store.api.ObjectPosition;
 import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.TokenRow;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.EntryKind.Rotation;
 
 /**
  * Removes the outer envelopes in one transaction. A row that does not open is returned without its bytes, so that its owner reports
@@ -29,7 +29,10 @@ import org.ferrohsm.store.api.TokenRow;
  *
  * <p>It assumes that the root key is unchanged until a row suggests otherwise, which saves a query in most transactions.
  */
-class LayeredReader implements StoreReader {
+class LayeredReader extends ForwardingReader {
+    static final String ROOT = EntryKind.ROOT.entryName();
+    static final String HEAD = EntryKind.LOG_HEAD.entryName();
+    static final String HEAD_MAC = EntryKind.LOG_HEAD_MAC.entryName();
     private static final byte[] DAMAGED = new byte[0];
 
     final KnownKeys known;
@@ -39,13 +42,14 @@ class LayeredReader implements StoreReader {
 
     /** {@code assumed} must have been committed before the transaction began. */
     LayeredReader(StoreReader raw, KnownKeys known, RootKeys assumed) {
+        super(raw);
         this.raw = raw;
         this.known = known;
         this.keys = assumed;
     }
 
     static byte[] rootEntry(StoreReader raw) {
-        return raw.entry(Scopes.STORE, RootKey.ENTRY).orElse(DAMAGED);
+        return raw.entry(Scopes.STORE, ROOT).orElse(DAMAGED);
     }
 
     /** The root keys that the store has in this transaction. */
@@ -87,9 +91,8 @@ class LayeredReader implements StoreReader {
         if (stored.isEmpty() || isBare(stored.get())) {
             return stored;
         }
-        if (ClearEntries.include(scope, name)) {
-            boolean forged =
-                    name.equals(ClearEntries.HEAD) && !isHead(stored.get(), keys) && !isHead(stored.get(), keys());
+        if (EntryKind.rotationOf(scope, name) == Rotation.CLEAR) {
+            boolean forged = name.equals(HEAD) && !isHead(stored.get(), keys) && !isHead(stored.get(), keys());
             return forged ? Optional.of(DAMAGED) : stored;
         }
         return Optional.of(open(layer -> layer.unwrap(OuterLayer.place(scope, name), stored.get()))
@@ -99,7 +102,7 @@ class LayeredReader implements StoreReader {
     private boolean isHead(byte[] head, RootKeys under) {
         return MessageDigest.isEqual(
                 new OuterLayer(under.current()).headMac(under.stage(), head),
-                raw.entry(Scopes.STORE, ClearEntries.HEAD_MAC).orElse(DAMAGED));
+                raw.entry(Scopes.STORE, HEAD_MAC).orElse(DAMAGED));
     }
 
     @Override
@@ -154,30 +157,5 @@ class LayeredReader implements StoreReader {
                 .sorted(Comparator.comparingLong(ObjectPosition::position))
                 .limit(limit)
                 .toList();
-    }
-
-    @Override
-    public List<String> entryNames(UUID scope) {
-        return raw.entryNames(scope);
-    }
-
-    @Override
-    public OptionalLong objectVersion(UUID token, UUID object) {
-        return raw.objectVersion(token, object);
-    }
-
-    @Override
-    public long countObjects(UUID token) {
-        return raw.countObjects(token);
-    }
-
-    @Override
-    public OptionalLong lastAudit() {
-        return raw.lastAudit();
-    }
-
-    @Override
-    public List<AuditRow> audit(long fromSeq, int limit) {
-        return raw.audit(fromSeq, limit);
     }
 }

@@ -11,12 +11,12 @@ import org.ferrohsm.core.seal.RootEntry;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootKeys;
 import org.ferrohsm.core.seal.SealKeySource;
-import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreLayer;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenStore;
+import org.ferrohsm.store.entry.EntryKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +62,7 @@ public final class LayeredStore extends StoreLayer {
     /** Refuses the root entry of a rotation that has ended, which would make the old key valid again. */
     public void requireGenuineRotation() {
         if (known.latest().isRotating()
-                && read(tx -> tx.entry(Scopes.STORE, ClearEntries.HEAD))
+                && read(EntryKind.LOG_HEAD.inStore()::stored)
                         .filter(head -> head.length > 0)
                         .isEmpty()) {
             throw known.replaced(null);

@@ -9,13 +9,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
-import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootKeys;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.EntryKind.Rotation;
 
 /** Writes rows under the root key that the store has in this very transaction. */
 final class LayeredWriter extends LayeredReader implements StoreWriter {
@@ -31,15 +32,15 @@ final class LayeredWriter extends LayeredReader implements StoreWriter {
 
     @Override
     public void putEntry(UUID scope, String name, byte[] value) {
-        if (!ClearEntries.include(scope, name)) {
+        if (EntryKind.rotationOf(scope, name) != Rotation.CLEAR) {
             raw.putEntry(scope, name, layer().wrap(OuterLayer.place(scope, name), value, random));
             return;
         }
         raw.putEntry(scope, name, value);
-        if (name.equals(RootKey.ENTRY)) {
+        if (name.equals(ROOT)) {
             switchTo(Objects.requireNonNull(known.find(value, keys()), "the new root key was not offered"));
-        } else if (name.equals(ClearEntries.HEAD) && !layer().isTransparent()) {
-            raw.putEntry(scope, ClearEntries.HEAD_MAC, layer().headMac(keys().stage(), value));
+        } else if (name.equals(HEAD) && !layer().isTransparent()) {
+            raw.putEntry(scope, HEAD_MAC, layer().headMac(keys().stage(), value));
         }
     }
 
@@ -49,13 +50,14 @@ final class LayeredWriter extends LayeredReader implements StoreWriter {
             use(next);
             return;
         }
-        Optional<byte[]> head = entry(Scopes.STORE, ClearEntries.HEAD);
+        Optional<byte[]> head = entry(Scopes.STORE, HEAD);
         use(next);
-        head.ifPresent(value -> putEntry(Scopes.STORE, ClearEntries.HEAD, value));
+        head.ifPresent(value -> putEntry(Scopes.STORE, HEAD, value));
         for (String name : entryNames(Scopes.STORE)) {
-            if (ClearEntries.isCache(name)) {
+            Rotation rotation = EntryKind.rotationOf(Scopes.STORE, name);
+            if (rotation == Rotation.DROPPED) {
                 raw.removeEntry(Scopes.STORE, name);
-            } else if (!ClearEntries.include(Scopes.STORE, name)) {
+            } else if (rotation == Rotation.WRAPPED) {
                 reencryptEntry(Scopes.STORE, name);
             }
         }

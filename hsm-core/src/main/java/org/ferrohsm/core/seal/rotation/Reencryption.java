@@ -13,9 +13,10 @@ import java.util.function.BiConsumer;
 import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.seal.RootKeys;
 import org.ferrohsm.store.api.ObjectPosition;
-import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <p>For one thread, and not to be used again after it has thrown.
  */
 public final class Reencryption {
-    private static final String PROGRESS = "root.progress";
+    private static final StoreEntry<byte[]> PROGRESS = EntryKind.ROTATION_PROGRESS.inStore();
     private static final int BATCH_ROWS = 200;
     private static final int BATCH_BYTES = 2 << 20;
 
@@ -59,8 +60,7 @@ public final class Reencryption {
 
     /** How far any process has come. Nothing is decided on these numbers. */
     public static SealOperations.RootStatus status(StoreReader tx, RootKeys keys) {
-        ByteBuffer counts =
-                ByteBuffer.wrap(Arrays.copyOf(tx.entry(Scopes.STORE, PROGRESS).orElse(new byte[0]), 2 * Long.BYTES));
+        ByteBuffer counts = ByteBuffer.wrap(Arrays.copyOf(PROGRESS.get(tx).orElse(new byte[0]), 2 * Long.BYTES));
         return new SealOperations.RootStatus(
                 keys.current().version(), keys.isRotating(), counts.getLong(), counts.getLong());
     }
@@ -78,12 +78,11 @@ public final class Reencryption {
                 batch(tx, tokens.element(), entries);
             }
             if (tokens.isEmpty()) {
-                tx.removeEntry(Scopes.STORE, PROGRESS);
+                PROGRESS.remove(tx);
                 end.accept(tx, tx.keys());
             } else if (visited > status(tx, tx.keys()).done()) {
-                tx.putEntry(
-                        Scopes.STORE,
-                        PROGRESS,
+                PROGRESS.put(
+                        tx,
                         ByteBuffer.allocate(2 * Long.BYTES)
                                 .putLong(visited)
                                 .putLong(Math.max(total, visited + 1))

@@ -6,6 +6,8 @@ import java.security.SecureRandom;
 import java.util.UUID;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.store.api.TokenStore;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 
 /** Somebody who can write the database and also, which nobody should, open and seal single rows of a token's governance. */
 public final class Forger {
@@ -26,11 +28,18 @@ public final class Forger {
 
     /** A row as it is stored. */
     public byte[] stored(String name) {
-        return store.read(tx -> sealer.stored(tx, token, name)).orElseThrow();
+        return store.read(tx -> tx.entry(token, RowSealer.entryName(name))).orElseThrow();
     }
 
     /** Stores a row that says something else. */
     public void seal(String name, byte[] plain) {
-        store.write(tx -> sealer.seal(tx, token, name, plain));
+        String entry = RowSealer.entryName(name);
+        EntryKind kind = EntryKind.of(token, entry).orElseThrow();
+        int star = kind.pattern().indexOf('*');
+        StoreEntry<byte[]> row = star < 0 ? kind.in(token) : kind.in(token, entry.substring(star));
+        store.write(tx -> {
+            tx.putEntry(token, entry, sealer.seal(row, plain));
+            return true;
+        });
     }
 }

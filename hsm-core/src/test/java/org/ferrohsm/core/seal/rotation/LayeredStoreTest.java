@@ -60,7 +60,7 @@ class LayeredStoreTest {
             tx.insertToken(new TokenRow(TOKEN, 0, bytes("inner token")));
             tx.putEntry(TOKEN, "pins", bytes("inner pins"));
             tx.putEntry(Scopes.STORE, "audit.key", bytes("inner key"));
-            tx.putEntry(Scopes.STORE, ClearEntries.HEAD, bytes("head"));
+            tx.putEntry(Scopes.STORE, LayeredReader.HEAD, bytes("head"));
             tx.insertObject(object(0));
         });
     }
@@ -138,7 +138,7 @@ class LayeredStoreTest {
             Consumer<StoreWriter> genuine = savedRows();
             change(raw, old);
             assertEquals(List.of("", "", "", "{}"), rows(store));
-            assertEquals("", entry(store, Scopes.STORE, ClearEntries.HEAD));
+            assertEquals("", entry(store, Scopes.STORE, LayeredReader.HEAD));
             assertEquals(List.of(), store.read(tx -> tx.findObjects(TOKEN, EVEN, 0, 9)));
             change(raw, genuine);
         }
@@ -150,7 +150,7 @@ class LayeredStoreTest {
         byte[] rotating = raw.read(RootKey::wrapped);
         open().requireGenuineRotation();
         Rotations.advance(store, 9);
-        change(raw, tx -> tx.putEntry(Scopes.STORE, RootKey.ENTRY, rotating));
+        change(raw, tx -> tx.putEntry(Scopes.STORE, LayeredReader.ROOT, rotating));
         assertThrows(StoreException.class, () -> change(store, tx -> {}));
         assertThrows(StoreException.class, open()::requireGenuineRotation);
     }
@@ -159,11 +159,11 @@ class LayeredStoreTest {
     void a_running_process_does_not_follow_a_rotation_that_started_from_an_old_copy() {
         TokenStore copy = Stores.open("memory:");
         byte[] first = raw.read(RootKey::wrapped);
-        change(copy, tx -> tx.putEntry(Scopes.STORE, RootKey.ENTRY, first));
+        change(copy, tx -> tx.putEntry(Scopes.STORE, LayeredReader.ROOT, first));
         Rotations.rotate(store, config.seals());
         for (int version = 2; version <= 3; version++) {
             Rotations.rotate(Rotations.open(copy, config.unsealer()), config.seals());
-            change(raw, tx -> tx.putEntry(Scopes.STORE, RootKey.ENTRY, copy.read(RootKey::wrapped)));
+            change(raw, tx -> tx.putEntry(Scopes.STORE, LayeredReader.ROOT, copy.read(RootKey::wrapped)));
             assertEquals(
                     StoreException.Kind.DAMAGED,
                     assertThrows(StoreException.class, store::keys).kind());
@@ -204,7 +204,7 @@ class LayeredStoreTest {
         change(raw, tx -> tx.putEntry(TOKEN, "moved", pins));
         assertEquals("", entry(store, TOKEN, "moved"));
         damageEachByte(TOKEN, "pins", () -> assertEquals("", entry(store, TOKEN, "pins")));
-        damageEachByte(Scopes.STORE, RootKey.ENTRY, () -> {
+        damageEachByte(Scopes.STORE, LayeredReader.ROOT, () -> {
             assertThrows(HsmException.class, this::open);
             assertThrows(StoreException.class, store::keys);
         });
@@ -242,7 +242,7 @@ class LayeredStoreTest {
         TokenRow token = raw.read(tx -> tx.tokens().get(0));
         ObjectRow object = raw.read(tx -> tx.object(TOKEN, new UUID(2, 0))).orElseThrow();
         Map<String, UUID> scopes =
-                Map.of("pins", TOKEN, "audit.key", Scopes.STORE, ClearEntries.HEAD_MAC, Scopes.STORE);
+                Map.of("pins", TOKEN, "audit.key", Scopes.STORE, LayeredReader.HEAD_MAC, Scopes.STORE);
         Map<String, byte[]> values = new HashMap<>();
         scopes.forEach((name, scope) -> values.put(name, bytes(entry(raw, scope, name))));
         return tx -> {

@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 import org.ferrohsm.core.backup.ChainFile;
 import org.ferrohsm.core.backup.place.FolderPlace;
 import org.ferrohsm.core.backup.place.Place;
-import org.ferrohsm.core.token.EntryKind;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.TokenRow;
+import org.ferrohsm.store.entry.EntryKind;
 
 /** What a server has kept in one year, on average. */
 final class Footprint {
