@@ -30,7 +30,7 @@ public final class ObjectReference {
         this.handle = handle;
         this.lasting = lasting;
         this.uniqueId = uniqueId;
-        this.sessionObject = lasting ? null : token.cleanups().register(this, () -> destroy(token, handle));
+        this.sessionObject = lasting ? null : token.cleanups().register(this, () -> token.discard(handle));
     }
 
     /** An object that stays in the token. */
@@ -123,17 +123,5 @@ public final class ObjectReference {
     @Override
     public int hashCode() {
         return lasting ? uniqueId.hashCode() : Long.hashCode(handle);
-    }
-
-    @SuppressWarnings("EmptyCatch")
-    private static void destroy(Token token, long handle) {
-        try {
-            token.call(session -> {
-                session.destroy(handle);
-                return true;
-            });
-        } catch (HsmException e) {
-            // A logout or the end of the daemon has destroyed it already.
-        }
     }
 }

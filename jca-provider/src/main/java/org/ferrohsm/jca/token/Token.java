@@ -39,6 +39,7 @@ public final class Token {
     private final long slot;
     private final IdleSessions idle = new IdleSessions();
     private final Cleanups cleanups = new Cleanups();
+    private final UnusedObjects unused = new UnusedObjects(this::destroy);
     private final AtomicBoolean watched = new AtomicBoolean();
     private final Object loginLock = new Object();
     private volatile boolean loggedIn;
@@ -83,6 +84,18 @@ public final class Token {
 
     public Cleanups cleanups() {
         return cleanups;
+    }
+
+    /** Destroys a session object that nothing uses any more: now, or later if the token fails. */
+    public void discard(long handle) {
+        unused.destroy(handle);
+    }
+
+    private void destroy(long handle) {
+        call(session -> {
+            session.destroy(handle);
+            return true;
+        });
     }
 
     /** A session for one operation; {@link #giveBack} it, with no operation running. */
@@ -213,6 +226,7 @@ public final class Token {
     private void end() {
         profile = null;
         cleanups.cancelAll();
+        unused.clear();
         watched.set(false);
         idle.clear();
         application.close();
