@@ -9,7 +9,6 @@ import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.call.OperationKind;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
 import org.ferrohsm.core.operation.MessageOperation;
 import org.ferrohsm.core.operation.Operation;
@@ -99,14 +98,11 @@ final class MessageFlow {
             BiFunction<HsmObject, Lease, O> opener) {
         HsmObject key = OperationFlow.key(session, process.mechanism(), process.key());
         Lease lease = gate.admit(session, OperationFlow.action(kind), key, message, kind.usage());
-        try {
+        return KeyUse.computed(lease, () -> {
             O operation = opener.apply(key, lease);
             gate.indicator().mark(operation, message, key, kind.usage());
             return operation;
-        } catch (HsmException e) {
-            lease.failed(e.fault());
-            throw e;
-        }
+        });
     }
 
     /** One step of a message; whatever goes wrong ends the message. */
