@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.OpenLog;
 import org.ferrohsm.cli.command.Verb;
@@ -68,7 +69,7 @@ public final class IssuerReport extends Verb {
         return new Group(
                 event.text("issuer").orElse(""),
                 event.text("kid").orElse(""),
-                event.caller() == null ? "" : event.caller().login().replaceFirst("^client:", ""),
+                event.caller() == null ? "" : RequesterId.nameOf(event.caller().login()),
                 event.text("verdict").orElse(""));
     }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.admin.Administration;
@@ -22,7 +23,6 @@ import org.ferrohsm.core.text.Spelling;
 
 /** Warns of names that stand for nothing in a token. They are not refused, because what they name can be created later. */
 public final class UnknownNames {
-    private static final String CLIENT = "client:";
 
     /** Shorter names that differ in two letters are other names, such as dev and eve. */
     private static final int LONG_NAME = 6;
@@ -115,8 +115,7 @@ public final class UnknownNames {
         policy.rules().forEach(rule -> {
             checkLabels(rule.labels(), "the " + rule.named());
             List<String> named = rule.accounts().stream()
-                    .filter(account -> account.startsWith(CLIENT))
-                    .map(account -> account.substring(CLIENT.length()))
+                    .flatMap(account -> RequesterId.clientOf(account).stream())
                     .sorted()
                     .toList();
             warnUnless(clients, named, "the token has no client ", ", which the " + rule.named() + " names");

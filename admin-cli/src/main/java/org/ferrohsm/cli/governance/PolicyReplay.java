@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.OpenLog;
 import org.ferrohsm.cli.command.TextFile;
@@ -157,7 +158,7 @@ public final class PolicyReplay extends Verb {
                 known.mechanism(),
                 Objects.requireNonNullElse(label, known.label()),
                 tags == null ? known.tags() : Set.copyOf(tags),
-                Objects.requireNonNullElse(requester, known.requester()));
+                requester == null ? known.requester() : RequesterId.parse(requester));
         boolean hasMessage = Stream.of(GovernedOperation.values())
                 .anyMatch(each -> each.hasMessage() && each.toString().equals(known.operation()));
         if (hasMessage != (file != null)) {

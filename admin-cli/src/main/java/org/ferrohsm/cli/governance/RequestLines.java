@@ -70,11 +70,7 @@ final class RequestLines {
     }
 
     static String askedBy(ShownRequest shown) {
-        String requester = RequestWording.askedBy(shown.request());
-        return shown.user()
-                .map(name -> requester.replaceFirst(
-                        "uid:[0-9]+|sid:S[-0-9]+", "$0, " + name.replaceAll("[\\\\$]", "\\\\$0")))
-                .orElse(requester);
+        return shown.request().subject().requester().describe(shown.user());
     }
 
     private void addOrigin() {

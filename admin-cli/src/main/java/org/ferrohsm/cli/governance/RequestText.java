@@ -32,7 +32,7 @@ final class RequestText {
         row.put("id", request.id().toString());
         row.put("state", name(record.state()));
         row.put("what", RequestWording.action(request));
-        row.put("requester", request.subject().requester());
+        row.put("requester", request.subject().requester().text());
         RequestWording.origin(request).ifPresent(job -> row.put("from", job.line()));
         row.put("quorum", request.quorum().toString());
         row.put("approvedBy", record.approvedBy());
@@ -106,7 +106,7 @@ final class RequestText {
         }
         fields.put("id", request.id().toString());
         fields.put("quorum", request.quorum().toString());
-        fields.put("requester", subject.requester());
+        fields.put("requester", subject.requester().text());
         user.ifPresent(name -> fields.put("requesterName", name));
         fields.put("what", RequestWording.action(request));
         if (subject.object() != null) {

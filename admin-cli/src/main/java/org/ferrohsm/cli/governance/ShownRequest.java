@@ -25,7 +25,7 @@ record ShownRequest(RequestFile file, Optional<RequestRecord> record, People peo
 
     /** A request of this machine's store. */
     static ShownRequest in(Requests requests, RequestRecord record) {
-        String account = record.request().subject().requester().split(" ", 2)[0];
+        String account = record.request().subject().requester().account();
         return new ShownRequest(
                 requests.file(record.request()),
                 Optional.of(record),

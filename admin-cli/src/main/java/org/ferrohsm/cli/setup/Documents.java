@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ferrohsm.audit.record.RequesterId;
 
 /** The policy, and the file for {@code apply}. */
 final class Documents {
@@ -61,7 +62,9 @@ final class Documents {
     private static String accounts(Plan plan) {
         return plan.requesters().isEmpty()
                 ? ""
-                : Stream.concat(plan.ci().map(job -> "client:" + CiJob.CLIENT).stream(), plan.requesters().stream())
+                : Stream.concat(
+                                plan.ci().map(job -> RequesterId.clientLogin(CiJob.CLIENT)).stream(),
+                                plan.requesters().stream())
                         .collect(Collectors.joining("\", \"", ",\n     \"accounts\": [\"", "\"]"));
     }
 

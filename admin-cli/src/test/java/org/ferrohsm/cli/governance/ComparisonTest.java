@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.zip.GZIPOutputStream;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.cli.governance.ComparisonCases.Case;
 import org.ferrohsm.core.admin.ClientKeyOperations.ListedFile;
 import org.ferrohsm.core.admin.ClientKeyOperations.RequestedFiles;
@@ -167,7 +168,7 @@ class ComparisonTest {
                 each.mechanism(),
                 list.isPresent() ? FileList.parameters() : null,
                 list.map(FileList::digest).orElseGet(() -> data(each)),
-                "uid:1");
+                RequesterId.parse("uid:1"));
         Request request = new Request(
                 new UUID(3, 3),
                 new byte[32],

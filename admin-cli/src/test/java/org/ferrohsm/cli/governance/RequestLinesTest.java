@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.admin.JobOrigin;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.governance.approval.Request;
@@ -54,7 +55,7 @@ class RequestLinesTest {
                 Ckm.CKM_ECDSA,
                 null,
                 Arrays.copyOf(new byte[] {0x60, (byte) 0xb1, (byte) 0xbf, (byte) 0x8e}, 32),
-                "client:ci owner:dev");
+                RequesterId.parse("client:ci owner:dev"));
         return RequestRecord.opened(new Request(
                 new UUID(3, 3),
                 new byte[32],

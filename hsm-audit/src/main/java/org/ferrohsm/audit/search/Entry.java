@@ -11,11 +11,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.ferrohsm.audit.log.TokenSummary;
 import org.ferrohsm.audit.record.Actor;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.admin.AuditEvents.Event;
 import org.ferrohsm.core.admin.AuditEvents.Outcome;
 import org.ferrohsm.core.admin.AuditEvents.Topic;
@@ -94,7 +96,6 @@ record Entry(long seq, byte[] encoded, long time, @Nullable UUID boot, byte[] pr
             "RESTORE",
             "SO_PIN_RESET",
             "TIME_RESET");
-    private static final List<String> PREFIXES = List.of("client:", "person:", "owner:");
 
     static Entry of(AuditRow row) {
         return AuditRecord.of(row)
@@ -251,7 +252,7 @@ record Entry(long seq, byte[] encoded, long time, @Nullable UUID boot, byte[] pr
         if (caller == null) {
             return event.text("person").orElse(Objects.toString(event.actor(), ""));
         }
-        return caller.login().isEmpty() ? caller.account() : withoutPrefix(caller.login());
+        return caller.login().isEmpty() ? caller.account() : RequesterId.nameOf(caller.login());
     }
 
     /** Everybody whom it names as having asked, acted or voted. */
@@ -263,20 +264,12 @@ record Entry(long seq, byte[] encoded, long time, @Nullable UUID boot, byte[] pr
         people.add(text("person"));
         people.add(text("user"));
         if (part() == Part.DECISION || part() == Part.SPENDING) {
-            Arrays.stream((text("requester") + " " + text("approved-by")).split("[ ,]", -1))
-                    .forEach(name -> people.add(withoutPrefix(name)));
+            Stream.concat(RequesterId.parse(text("requester")).accounts().stream(), Stream.of(text("approved-by")))
+                    .flatMap(names -> Arrays.stream(names.split("[ ,]", -1)))
+                    .forEach(name -> people.add(RequesterId.nameOf(name)));
         }
         people.remove("");
         return people;
-    }
-
-    static String withoutPrefix(String name) {
-        for (String prefix : PREFIXES) {
-            if (name.startsWith(prefix)) {
-                return name.substring(prefix.length());
-            }
-        }
-        return name;
     }
 
     /** As what webhooks announce it, if they do. */

@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.ferrohsm.audit.log.Segments;
 import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.admin.AuditEvents.Event;
 import org.ferrohsm.core.admin.AuditEvents.EventFilter;
 import org.ferrohsm.core.admin.AuditEvents.EventPage;
@@ -88,7 +89,7 @@ final class Search {
         }
         if (!filter.person().isEmpty()) {
             // The owners and approvers of a request are not in its main record.
-            clauses.add(Set.of(Terms.person(Entry.withoutPrefix(filter.person())), Terms.topic(Topic.REQUESTS)));
+            clauses.add(Set.of(Terms.person(RequesterId.nameOf(filter.person())), Terms.topic(Topic.REQUESTS)));
         }
         return new Query(clauses, filter.since(), filter.until(), true);
     }
@@ -104,7 +105,7 @@ final class Search {
     /** What the main record alone cannot decide. */
     private static boolean matches(EventRecords event, EventFilter filter) {
         return filter.outcome().map(event.outcome()::equals).orElse(true)
-                && (filter.person().isEmpty() || event.involves(Entry.withoutPrefix(filter.person())));
+                && (filter.person().isEmpty() || event.involves(RequesterId.nameOf(filter.person())));
     }
 
     private Optional<Gap> gap() {

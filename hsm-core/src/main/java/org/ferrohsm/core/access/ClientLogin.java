@@ -18,12 +18,12 @@ import java.util.function.Supplier;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.TimeReset;
-import org.ferrohsm.core.governance.people.Requesters;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Session;
 
@@ -33,7 +33,7 @@ import org.ferrohsm.core.session.Session;
  */
 final class ClientLogin {
     /** What the token says about a credential. {@code notBefore} keeps a clock that was set back from reviving it. */
-    record Grant(Client client, Credential credential, String requester, long notBefore) {
+    record Grant(Client client, Credential credential, RequesterId requester, long notBefore) {
         static Optional<Grant> find(Registry.Rows rows, String name, byte[] digest) {
             return ClientRow.find(rows, name)
                     .flatMap(row -> row.credentials().stream()
@@ -42,7 +42,7 @@ final class ClientLogin {
                             .map(credential -> new Grant(
                                     row.client(),
                                     credential,
-                                    Requesters.of(name, row.client().owners()),
+                                    RequesterId.ofClient(name, row.client().owners()),
                                     rows.state().now())));
         }
 

@@ -16,6 +16,7 @@ import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.record.Actor;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.audit.record.TracedCall;
 import org.ferrohsm.core.access.ClientLogin.Grant;
 import org.ferrohsm.core.admin.ClientOperations.Right;
@@ -25,7 +26,6 @@ import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Registry;
-import org.ferrohsm.core.governance.people.Requesters;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.service.SessionService;
 import org.ferrohsm.core.session.Application;
@@ -99,7 +99,12 @@ public final class ClientLogins {
                     key,
                     added,
                     (login, grant) -> login.run(
-                            new Grant(person.client(), grant.credential(), login.name(), grant.notBefore()), work));
+                            new Grant(
+                                    person.client(),
+                                    grant.credential(),
+                                    RequesterId.ofPerson(person.actor()),
+                                    grant.notBefore()),
+                            work));
         } catch (HsmException e) {
             // That fault would tell the person that their own sign-in has ended.
             throw e.fault() == Fault.PIN_INCORRECT
@@ -187,7 +192,7 @@ public final class ClientLogins {
         Supplier<Optional<Grant>> watched = registry.watch(token.id(), rows -> Grant.find(rows, name, digest));
         Grant grant = watched.get().orElseThrow(ClientLogins::invalid);
 
-        Holder holder = new Holder(Role.USER, person.map(Actor::login).orElse(Requesters.client(name)));
+        Holder holder = new Holder(Role.USER, person.map(Actor::login).orElse(RequesterId.clientLogin(name)));
         Caller caller = new Caller(
                 service.account(),
                 service.caller().pid(),

@@ -4,18 +4,17 @@ package org.ferrohsm.core.access;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.ferrohsm.audit.cbor.CborWriter;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.cbor.RowFields;
 import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.admin.ClientOperations.EnrolledEvidence;
-import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.governance.Registry;
+import org.ferrohsm.core.governance.StoredClients;
 
 /** A client with its credentials and evidence, as the token stores it. */
 record ClientRow(Client client, List<Credential> credentials, List<EnrolledEvidence> evidence) {
-    static final String KIND = "client/";
+    static final String KIND = StoredClients.KIND;
 
     /** The format of a row that has evidence. */
     private static final long WITH_EVIDENCE = 2;
@@ -31,12 +30,7 @@ record ClientRow(Client client, List<Credential> credentials, List<EnrolledEvide
     /** The change that stores this row. */
     Optional<Registry.Change> stored(String description, boolean needsApproval) {
         RecordFields fields = RowFields.begin();
-        fields.put(2, client.name());
-        fields.put(3, String.join(" ", client.owners()));
-        fields.put(4, client.rights().stream().map(Right::name).collect(Collectors.joining(" ")));
-        fields.put(5, String.join(" ", client.keys()));
-        fields.put(6, String.join(" ", client.issuers()));
-        fields.put(7, String.join(" ", client.subjects()));
+        StoredClients.put(fields, client);
         RowFields.putList(fields, 8, credentials, Credential::encode);
         if (!evidence.isEmpty()) {
             fields.put(1, WITH_EVIDENCE);
@@ -51,15 +45,7 @@ record ClientRow(Client client, List<Credential> credentials, List<EnrolledEvide
                 row,
                 WITH_EVIDENCE,
                 fields -> new ClientRow(
-                        new Client(
-                                fields.text(2),
-                                RowFields.words(fields.text(3)),
-                                RowFields.words(fields.text(4)).stream()
-                                        .map(Right::valueOf)
-                                        .toList(),
-                                RowFields.words(fields.text(5)),
-                                RowFields.words(fields.text(6)),
-                                RowFields.words(fields.text(7))),
+                        StoredClients.take(fields),
                         RowFields.list(fields, 8, Credential::decode),
                         RowFields.list(fields, 9, ClientRow::decodeEvidence)));
     }

@@ -7,12 +7,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.admin.ClientOperations.ClientInfo;
 import org.ferrohsm.core.admin.ClientOperations.CredentialInfo;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.governance.Registry;
+import org.ferrohsm.core.governance.policy.FetchRules;
+import org.ferrohsm.core.governance.policy.FetchRules.Fetcher;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.token.PinGuard;
 
 /** What approvers read about clients, their owners and their credentials. */
@@ -84,6 +88,20 @@ final class ClientWording {
             }
         }
         return grants;
+    }
+
+    /** The keys that a client loses or gains by a change of its owners, under the policy in force. */
+    static List<String> fetchesByOwners(Registry.Rows rows, Client client) {
+        Optional<Fetcher> before = ClientRow.find(rows, client.name()).map(row -> Fetcher.of(row.client()));
+        Optional<PolicyDocument> policy = rows.policy();
+        if (before.isEmpty() || policy.isEmpty()) {
+            return List.of();
+        }
+        Fetcher after = Fetcher.of(client);
+        return Stream.concat(
+                        FetchRules.loss(policy, before.get(), policy.get(), after).stream(),
+                        FetchRules.gain(policy.get(), before.get(), policy.get(), after).stream())
+                .toList();
     }
 
     /** The first policy comes with the change, so it cannot be asked yet. */

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.admin.ClientOperations.ClientInfo;
 import org.ferrohsm.core.admin.ClientOperations.CredentialInfo;
@@ -27,7 +28,6 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.TimeReset;
-import org.ferrohsm.core.governance.people.Requesters;
 import org.ferrohsm.core.governance.policy.FetchRules;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.session.Session;
@@ -77,7 +77,11 @@ public final class Clients {
     public void put(Session session, Client client, boolean replace) {
         requireOfficer(session);
         check(client);
-        change(session, rows -> Optional.of(put(rows, client, replace)));
+        change(session, rows -> {
+            Registry.Change change = put(rows, client, replace);
+            // A file can change the policy too, so its plan works this out itself.
+            return Optional.of(change.granting(ClientWording.fetchesByOwners(rows, client)));
+        });
     }
 
     /** The row of a client that has passed {@link #check}. */
@@ -144,7 +148,8 @@ public final class Clients {
 
     public static Registry.Change removal(Registry.Rows rows, String name) {
         require(rows, name);
-        return Registry.Change.removal("remove the client " + name, ClientRow.KIND + name, Requesters.client(name));
+        return Registry.Change.removal(
+                "remove the client " + name, ClientRow.KIND + name, RequesterId.clientLogin(name));
     }
 
     /** A new credential, and what stores it. */
@@ -352,7 +357,7 @@ public final class Clients {
         if (client.owners().isEmpty()) {
             throw Fault.ARGUMENTS_BAD.because("a client needs an owner");
         }
-        if (Requesters.of(client.name(), client.owners()).length() > LONGEST_REQUESTER
+        if (RequesterId.ofClient(client.name(), client.owners()).text().length() > LONGEST_REQUESTER
                 || describe(client).length() > 3 * LONGEST_REQUESTER) {
             throw Fault.ARGUMENTS_BAD.because(
                     "the client has too many owners or patterns for approvers to read: use fewer");

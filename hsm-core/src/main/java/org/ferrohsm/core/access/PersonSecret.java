@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ferrohsm.audit.record.Actor;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.session.Caller;
 import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.core.token.TokenDescription;
@@ -39,6 +40,6 @@ record PersonSecret(TokenDescription token, String person) {
 
     /** The person as audit records name them: the service has called, for somebody whom the daemon has recognised. */
     Actor actor(Caller service, String how) {
-        return new Actor(service.account(), service.pid(), "person:" + person, how);
+        return new Actor(service.account(), service.pid(), RequesterId.personLogin(person), how);
     }
 }

@@ -14,11 +14,11 @@ import java.util.function.Supplier;
 import org.ferrohsm.audit.record.Actor;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.access.ClientLogin.Grant;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.people.Requesters;
 import org.ferrohsm.core.session.RemoteClient;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.text.Glob;
@@ -35,7 +35,7 @@ final class RemoteLogin implements RemoteClient {
     /** What the token says at a revision of the store. {@code grant} is null once the credential has been revoked. */
     private record Seen(long revision, @Nullable Grant grant, Terms terms) {}
 
-    private static final Terms NOTHING = new Terms("", Set.of());
+    private static final Terms NOTHING = new Terms(RequesterId.NOBODY, Set.of());
 
     private final RemoteLogins parts;
     private final TokenDescription token;
@@ -53,7 +53,7 @@ final class RemoteLogin implements RemoteClient {
         this.parts = parts;
         this.token = token;
         this.name = name;
-        this.login = Requesters.client(name);
+        this.login = RequesterId.clientLogin(name);
         this.secret = secret;
         this.credentialId = Credential.idOf(digest);
         this.address = address;

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.admin.ClientKeyOperations.RequestedFiles;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.OverviewOperations.Role;
@@ -37,7 +38,6 @@ import org.ferrohsm.core.governance.change.RequestFile;
 import org.ferrohsm.core.governance.people.Approver;
 import org.ferrohsm.core.governance.people.Passkey;
 import org.ferrohsm.core.governance.people.People;
-import org.ferrohsm.core.governance.people.Requesters;
 import org.ferrohsm.core.service.GovernanceService;
 
 /** Approval requests for clients. A client sees its own; with the right "review" it sees all, and can submit votes. */
@@ -86,7 +86,11 @@ public final class RequestViews {
 
     static boolean mentions(Request request, String search) {
         return search.isEmpty()
-                || Stream.of(request.label(), request.subject().requester(), request.purpose(), request.description())
+                || Stream.of(
+                                request.label(),
+                                request.subject().requester().text(),
+                                request.purpose(),
+                                request.description())
                         .anyMatch(text -> text != null
                                 && text.toLowerCase(Locale.ROOT).contains(search.toLowerCase(Locale.ROOT)));
     }
@@ -101,9 +105,9 @@ public final class RequestViews {
         if (theirs.stream().anyMatch(each -> canVote(each, record.request()))) {
             return Role.APPROVER;
         }
-        String requester = record.request().subject().requester();
+        RequesterId requester = record.request().subject().requester();
         boolean asks = isOwn(caller, record)
-                || caller.persons().stream().anyMatch(person -> Requesters.names(requester, person))
+                || caller.persons().stream().anyMatch(requester::names)
                 || theirs.stream().anyMatch(each -> each.asks(requester));
         return asks ? Role.REQUESTER : Role.ONLOOKER;
     }
@@ -227,10 +231,7 @@ public final class RequestViews {
     }
 
     private static boolean isOwn(Viewer caller, RequestRecord record) {
-        return record.request()
-                .subject()
-                .requester()
-                .startsWith(Requesters.client(caller.client().name()) + " ");
+        return record.request().subject().requester().isClient(caller.client().name());
     }
 
     RequestInfo view(RequestRecord record, People people, List<VotingPasskey> passkeys) {
@@ -251,7 +252,7 @@ public final class RequestViews {
                 request.label(),
                 request.tags(),
                 mechanism == null ? "" : Ckm.name(mechanism),
-                subject.requester(),
+                subject.requester().text(),
                 Objects.toString(request.description(), ""),
                 Objects.toString(request.purpose(), ""),
                 request.quorum().toString(),

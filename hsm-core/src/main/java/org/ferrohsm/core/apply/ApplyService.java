@@ -213,7 +213,7 @@ public final class ApplyService {
                 if (isRefused(last)) {
                     throw NamedKeys.conflict();
                 }
-                Optional<UUID> waiting = writer.submit(plan.change(), grants, steps.get());
+                Optional<UUID> waiting = writer.submit(plan.change(), plan.consequences(grants), steps.get());
                 if (waiting.isPresent()) {
                     last.filter(lost -> lost.state() == RequestState.APPROVED)
                             .ifPresent(

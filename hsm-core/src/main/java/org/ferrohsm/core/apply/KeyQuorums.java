@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.admin.KeySpec;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.governance.change.Fields;
 import org.ferrohsm.core.governance.change.Kind;
 import org.ferrohsm.core.governance.people.People;
-import org.ferrohsm.core.governance.people.Requesters;
 import org.ferrohsm.core.governance.policy.ApprovalTerms;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.KeyFacts;
@@ -31,14 +31,14 @@ record KeyQuorums(Plan plan, PolicyDocument policy) {
         for (GovernedOperation operation : GovernedOperation.values()) {
             policy.approvalFor(operation, key).ifPresent(terms -> {
                 String need = "`" + operation + "` with the key " + key.label() + " needs " + terms.quorum();
-                if (!isMet(terms, "")) {
+                if (!isMet(terms, RequesterId.NOBODY)) {
                     throw line.wrong(need + ", and a person counts for only one group: add people, or lower a count");
                 }
                 plan.file.all(Kind.CLIENT).forEach((name, client) -> {
                     Fields fields = client.fields();
                     if (fields.list("keys").contains(key.label())
                             && fields.list("allow").contains(operation.toString())
-                            && !isMet(terms, Requesters.of(name, fields.list("owners")))) {
+                            && !isMet(terms, RequesterId.ofClient(name, fields.list("owners")))) {
                         throw client.line()
                                 .wrong(need + ", and owners cannot approve the requests of " + name
                                         + ": add people, or choose another owner");
@@ -49,12 +49,13 @@ record KeyQuorums(Plan plan, PolicyDocument policy) {
     }
 
     /** Those who have been invited count too. */
-    private boolean isMet(ApprovalTerms terms, String requester) {
+    private boolean isMet(ApprovalTerms terms, RequesterId requester) {
         Map<String, Set<String>> voters = People.groupsByPerson(plan.approvers().stream()
                 .filter(approver -> terms.passkeys() || !approver.hasPasskey())
+                .filter(approver -> !approver.asks(requester))
                 .toList());
         plan.missing.forEach(each -> voters.put(each.person(), Set.copyOf(groupsOf(each.person()))));
-        voters.keySet().removeIf(person -> Requesters.names(requester, person));
+        voters.keySet().removeIf(requester::names);
         return terms.quorum().isMetBy(voters.values());
     }
 

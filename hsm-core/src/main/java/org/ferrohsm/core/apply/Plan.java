@@ -26,6 +26,8 @@ import org.ferrohsm.core.governance.change.GovernanceFields;
 import org.ferrohsm.core.governance.change.Item;
 import org.ferrohsm.core.governance.change.Kind;
 import org.ferrohsm.core.governance.people.Approver;
+import org.ferrohsm.core.governance.policy.FetchRules;
+import org.ferrohsm.core.governance.policy.FetchRules.Fetcher;
 import org.ferrohsm.core.governance.policy.PolicyDifference;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.governance.policy.PolicyReader;
@@ -41,6 +43,9 @@ public final class Plan {
             .with("rotate-after", "30d")
             .with("cache-for", "5m");
 
+    /** A request has limited room, and a new policy can affect every client. */
+    private static final int MOST_FETCHES = 8;
+
     final DeclaredToken file;
     final TokenState held;
     final Options options;
@@ -54,6 +59,9 @@ public final class Plan {
 
     /** False if a quorum still lacks people who have been invited. */
     boolean isComplete = true;
+
+    /** Which keys clients lose or gain, where the change's text does not show it. */
+    private final List<String> fetches = new ArrayList<>();
 
     /** On a new policy. Once it is in force, the verdict on its keys says the same. */
     private final List<String> warnings = new ArrayList<>();
@@ -82,10 +90,29 @@ public final class Plan {
                 items.values().stream().filter(item -> isFirst || item.isStep()).toList());
         if (change.hasSteps()) {
             policy.ifPresent(document -> new KeyQuorums(this, document).check());
+            items.values().stream().filter(item -> item.kind() == Kind.CLIENT).forEach(this::predictFetches);
         }
         if (change.encode().length > ChangeText.MAX_LENGTH) {
             throw file.line.wrong("the change is too long for approvers (over 256 KiB): apply it in parts");
         }
+    }
+
+    /** The change's text has the policy and a client only if they change, and it takes both to tell what the client loses. */
+    private void predictFetches(Item client) {
+        if (held.policy.isEmpty() || client.before().isEmpty() || client.after().isEmpty()) {
+            return;
+        }
+        Fetcher before =
+                Fetcher.of(ItemFields.client(client.name(), client.before().get()));
+        Fetcher after =
+                Fetcher.of(ItemFields.client(client.name(), client.after().get()));
+        if (!client.isStep() || change.newPolicy().isEmpty()) {
+            FetchRules.loss(held.policy, before, policy.orElseThrow(), after).ifPresent(loss -> {
+                fetches.add(loss);
+                notes.add("Warning: " + loss + ".");
+            });
+        }
+        FetchRules.gain(held.policy.get(), before, policy.orElseThrow(), after).ifPresent(fetches::add);
     }
 
     /** What applying the file to a token that does not exist yet would do. */
@@ -97,6 +124,12 @@ public final class Plan {
     public static Outcome forNewToken(DeclaredToken file, Options options, Instant now) {
         Plan plan = new Plan(file, TokenState.nothing(now), options);
         return plan.outcome(plan.isComplete ? Status.PLANNED : Status.INCOMPLETE, Optional.empty());
+    }
+
+    /** What approvers read after the change's summary: the first few clients that lose or gain keys, and then {@code grants}. */
+    List<String> consequences(List<String> grants) {
+        return Stream.concat(fetches.stream().limit(MOST_FETCHES), grants.stream())
+                .toList();
     }
 
     ChangeText change() {

@@ -101,7 +101,7 @@ final class ChangeRows {
         PastChange past = new PastChange(
                 state.now(),
                 approval.map(record -> record.request().id()),
-                requester.account(),
+                requester.id(),
                 approval.map(RequestRecord::approvedBy).orElse(List.of()),
                 change.encode());
         state.putBeside(tx, state.entry(EntryKind.PAST_CHANGE, number).as(PAST), past);

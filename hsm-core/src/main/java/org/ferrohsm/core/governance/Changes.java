@@ -239,11 +239,11 @@ public final class Changes {
         private void requireOthers(ActivePolicy deciding) {
             Quorum quorum = deciding.policy().administration().quorum();
             List<Approver> others = deciding.people().withoutPasskeys().all().stream()
-                    .filter(approver -> !approver.asks(requestedBy.account()))
+                    .filter(approver -> !approver.asks(requestedBy.id()))
                     .toList();
             if (!quorum.isMetBy(People.groupsByPerson(others).values())) {
                 throw Fault.ARGUMENTS_BAD.because("the change needs " + quorum + ", which is not possible without "
-                        + requestedBy.account()
+                        + requestedBy.id()
                         + ", and nobody approves their own request: run the command under another account");
             }
         }
@@ -251,8 +251,7 @@ public final class Changes {
         /** The result is the same whoever carries a change out, so a node under another account uses the open request too. */
         private GovernedAction action(ChangeText change, List<String> granted, Optional<RequestRecord> open) {
             Requester requester = open.map(record -> record.request().subject().requester())
-                    .map(account ->
-                            new Requester(requestedBy.actor(), requestedBy.purpose(), requestedBy.session(), account))
+                    .map(id -> new Requester(requestedBy.actor(), requestedBy.purpose(), requestedBy.session(), id))
                     .orElse(requestedBy);
             return GovernedAction.onToken(
                     governanceState.token(),

@@ -98,7 +98,7 @@ final class Consultation {
                 mechanism == null ? "" : Ckm.name(mechanism),
                 key.label(),
                 key.tags(),
-                action.requester().account());
+                action.requester().id());
         ModuleInput input = facts.input(message, module.seesData() > 0);
         Outcome outcome = modules.decide(action.token(), module.sha256(), input);
         return new Answer(

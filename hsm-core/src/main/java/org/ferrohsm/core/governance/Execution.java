@@ -102,7 +102,7 @@ final class Execution {
         } else if (decision instanceof Decision.NeedsApproval needs) {
             Subject subject = action.subject(needs.terms().activationUses() == null ? data : null);
             if (needs.terms().barsStarter()) {
-                subject = subject.alsoAskedBy(new JobOrigin(action.requester().origin()).starterAccounts());
+                subject = subject.alsoAskedBy(new JobOrigin(action.requester().origin()));
             }
             RequestRecord open = open(subject);
             Long activation = needs.terms().activationUses();

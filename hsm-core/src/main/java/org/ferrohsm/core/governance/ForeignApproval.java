@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.ferrohsm.audit.cbor.CborException;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
@@ -126,16 +127,16 @@ public record ForeignApproval(UUID token, UUID object, byte[] request, List<byte
             long now) {
         long oldest = now - terms.decideWithin().plus(terms.useWithin()).toMillis();
         // The front's policy may bar nobody, and then its requester lacks these accounts.
-        String starter = RequestWording.origin(decoded)
+        RequesterId starter = RequestWording.origin(decoded)
                 .filter(job -> terms.barsStarter())
-                .map(job -> String.join(" ", job.starterAccounts()))
-                .orElse("");
+                .map(RequesterId::ofStarter)
+                .orElse(RequesterId.NOBODY);
         List<Approver> counting = new ArrayList<>();
         long newest = 0;
         for (Vote vote : votes.stream().map(Vote::decode).toList()) {
             Optional<Approver> approver = voteCounter
                     .keyFileApproval(decoded, vote, terms.quorum(), people)
-                    .filter(each -> !each.asks(action.requester().account()) && !each.asks(starter));
+                    .filter(each -> !each.asks(action.requester().id()) && !each.asks(starter));
             if (approver.isEmpty()) {
                 continue;
             }

@@ -108,7 +108,7 @@ public final class Governance {
     public Decision decide(ActivePolicy activePolicy, GovernedAction action) {
         Decision decision = activePolicy
                 .policy()
-                .decide(action.asks(), action.mechanism(), action.requester().account(), clock.instant());
+                .decide(action.asks(), action.mechanism(), action.requester().id(), clock.instant());
         if (action.isSplit()) {
             return decision.and(
                     activePolicy.policy().administration(), "the policy's own quorum decides on splitting a key");

@@ -62,60 +62,6 @@ public record GovernedAction(
         List<HsmObject> more,
         @Nullable Batch batch) {
 
-    /** An operation with one key. */
-    public GovernedAction(
-            UUID token,
-            Requester requester,
-            AuditAction action,
-            GovernedOperation operation,
-            @Nullable HsmObject key,
-            @Nullable HsmObject other,
-            @Nullable Long mechanism,
-            byte @Nullable [] parameters,
-            @Nullable String description,
-            ImpliedOperations given,
-            boolean recovery) {
-        this(
-                token,
-                requester,
-                action,
-                operation,
-                key,
-                other,
-                mechanism,
-                parameters,
-                description,
-                given,
-                recovery,
-                List.of(),
-                null);
-    }
-
-    /** An operation that implies no other. */
-    public GovernedAction(
-            UUID token,
-            Requester requester,
-            AuditAction action,
-            GovernedOperation operation,
-            @Nullable HsmObject key,
-            @Nullable HsmObject other,
-            @Nullable Long mechanism,
-            byte @Nullable [] parameters,
-            @Nullable String description) {
-        this(
-                token,
-                requester,
-                action,
-                operation,
-                key,
-                other,
-                mechanism,
-                parameters,
-                description,
-                ImpliedOperations.NOTHING,
-                false);
-    }
-
     private static final int LONGEST_DESCRIPTION = 24_000;
 
     /** An operation on the token itself, such as a change of its policy. */
@@ -142,11 +88,57 @@ public record GovernedAction(
             GovernedOperation operation,
             @Nullable HsmObject key,
             @Nullable String description) {
-        return new GovernedAction(token, requester, action, operation, key, null, null, null, description);
+        return new GovernedAction(
+                token,
+                requester,
+                action,
+                operation,
+                key,
+                null,
+                null,
+                null,
+                description,
+                ImpliedOperations.NOTHING,
+                false,
+                List.of(),
+                null);
+    }
+
+    /** A copy that uses a mechanism. {@code digest} is that of its parameters, and {@code implied} is what else its answer gives. */
+    public GovernedAction using(@Nullable Long type, byte @Nullable [] digest, ImpliedOperations implied) {
+        return new GovernedAction(
+                token,
+                requester,
+                action,
+                operation,
+                key,
+                other,
+                type,
+                digest,
+                description,
+                implied,
+                recovery,
+                more,
+                batch);
     }
 
     /** A copy that is done to other keys too. */
     public GovernedAction alsoTo(List<HsmObject> keys) {
+        return copy(parameters, description, given, recovery, keys, batch);
+    }
+
+    GovernedAction covering(Batch all) {
+        return copy(all.parameters(), description, given, recovery, more, all);
+    }
+
+    /** The same operation on the same key, with other details. */
+    private GovernedAction copy(
+            byte @Nullable [] parameters,
+            @Nullable String description,
+            ImpliedOperations given,
+            boolean recovery,
+            List<HsmObject> more,
+            @Nullable Batch batch) {
         return new GovernedAction(
                 token,
                 requester,
@@ -159,25 +151,8 @@ public record GovernedAction(
                 description,
                 given,
                 recovery,
-                keys,
-                batch);
-    }
-
-    GovernedAction covering(Batch all) {
-        return new GovernedAction(
-                token,
-                requester,
-                action,
-                operation,
-                key,
-                other,
-                mechanism,
-                all.parameters(),
-                description,
-                given,
-                recovery,
                 more,
-                all);
+                batch);
     }
 
     /** How many uses of the key it is. */
@@ -192,8 +167,7 @@ public record GovernedAction(
 
     /** A copy of this use in other words. */
     GovernedAction describedAs(String text) {
-        return new GovernedAction(
-                token, requester, action, operation, key, other, mechanism, parameters, text, given, recovery);
+        return copy(parameters, text, given, recovery, List.of(), null);
     }
 
     private String inWords() {
@@ -205,18 +179,7 @@ public record GovernedAction(
     public GovernedAction withoutData() {
         return given.ofNothing().isEmpty()
                 ? this
-                : new GovernedAction(
-                        token,
-                        requester,
-                        action,
-                        operation,
-                        key,
-                        other,
-                        mechanism,
-                        parameters,
-                        description,
-                        given.withoutData(),
-                        recovery);
+                : copy(parameters, description, given.withoutData(), recovery, List.of(), null);
     }
 
     /** A copy with a key that is out of use. Its parameters include the state, so that no earlier approval fits. */
@@ -225,18 +188,7 @@ public record GovernedAction(
                 .with(parameters == null ? new byte[0] : parameters)
                 .bytes());
 
-        return new GovernedAction(
-                token,
-                requester,
-                action,
-                operation,
-                key,
-                other,
-                mechanism,
-                bound,
-                inWords() + ", although the key is " + state,
-                given,
-                true);
+        return copy(bound, inWords() + ", although the key is " + state, given, true, List.of(), null);
     }
 
     /** What rules look at in a key. */
@@ -286,7 +238,7 @@ public record GovernedAction(
                 mechanism,
                 data == null ? leaving() : parameters,
                 data,
-                requester.account());
+                requester.id());
     }
 
     /** An activation is for any data, but must not let out any key: that of another rule, for example. */

@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.fault.Fault;
@@ -97,7 +98,7 @@ public final class Registry {
      * @param description states the whole change, because it is what approvers sign
      * @param needsApproval whether the administration quorum decides, if a policy is in force
      * @param content null to remove the row
-     * @param leaving the requester whose open requests end with the change, or empty
+     * @param leaving the login of the client whose open requests end with the change, or empty
      * @param more other rows that are stored with it, by name
      * @param grants what follows from it, which approvers read after the description
      * @param isCredential whether it also needs approval where the policy administers {@link GovernedOperation#CREDENTIAL}
@@ -130,8 +131,10 @@ public final class Registry {
             return new Change(description, needsApproval, row, content, leaving, all, grants, isCredential, also);
         }
 
+        /** A copy whose grants begin with these clauses. */
         public Change granting(List<String> clauses) {
-            return new Change(description, needsApproval, row, content, leaving, more, clauses, isCredential, also);
+            List<String> all = Stream.concat(clauses.stream(), grants.stream()).toList();
+            return new Change(description, needsApproval, row, content, leaving, more, all, isCredential, also);
         }
 
         public Change asCredential() {
@@ -276,11 +279,10 @@ public final class Registry {
     }
 
     /** A later client with the same name must not inherit them. A review checks on the requester, so it stays. */
-    private void endRequests(StoreWriter tx, GovernanceState state, String requester, List<AuditEvent.Builder> events) {
+    private void endRequests(StoreWriter tx, GovernanceState state, String login, List<AuditEvent.Builder> events) {
         for (RequestRecord record : governance.requestStore().all(tx, state)) {
             Subject subject = record.request().subject();
-            if ((subject.requester() + " ").startsWith(requester + " ")
-                    && subject.operation() != GovernedOperation.REVIEW) {
+            if (subject.requester().account().equals(login) && subject.operation() != GovernedOperation.REVIEW) {
                 governance
                         .requestStore()
                         .end(

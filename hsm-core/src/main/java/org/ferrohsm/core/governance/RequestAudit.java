@@ -25,7 +25,7 @@ final class RequestAudit {
         Subject subject = request.subject();
         AuditEvent.Builder event = about(governedAction.event(AuditAction.APPROVAL_REQUEST), record)
                 .detail("operation", subject.operation().toString())
-                .detail("requester", subject.requester())
+                .detail("requester", subject.requester().text())
                 .detail("quorum", request.quorum().toString());
         HsmObject key = governedAction.key();
         if (key != null && !key.holdsSecret()) {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.Subject;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
@@ -33,16 +34,16 @@ final class RequestRoom {
         if (isReview(next) || sharing.size() < (isOfKey(next) ? OF_KEYS : OF_TOKEN)) {
             return Optional.empty();
         }
-        Map<String, Long> counts = Stream.concat(
-                        sharing.stream().map(RequestRoom::account), Stream.of(next.requester()))
-                .collect(Collectors.groupingBy(account -> account, Collectors.counting()));
+        Map<RequesterId, Long> counts = Stream.concat(
+                        sharing.stream().map(RequestRoom::requester), Stream.of(next.requester()))
+                .collect(Collectors.groupingBy(requester -> requester, Collectors.counting()));
         return sharing.stream()
-                .min(Comparator.<RequestRecord>comparingLong(each -> -counts.getOrDefault(account(each), 0L))
+                .min(Comparator.<RequestRecord>comparingLong(each -> -counts.getOrDefault(requester(each), 0L))
                         .thenComparing(each -> !each.votes().isEmpty())
                         .thenComparingLong(each -> each.request().opened()));
     }
 
-    private static String account(RequestRecord record) {
+    private static RequesterId requester(RequestRecord record) {
         return record.request().subject().requester();
     }
 

@@ -196,19 +196,17 @@ final class RequestStore {
                 governedAction.mechanism(),
                 null,
                 used.request().digest(),
-                governedAction.requester().account());
+                governedAction.requester().id());
         if (open(tx, state, subject).isEmpty()) {
-            GovernedAction review = new GovernedAction(
-                    governedAction.token(),
-                    governedAction.requester(),
-                    governedAction.action(),
-                    GovernedOperation.REVIEW,
-                    governedAction.key(),
-                    null,
-                    governedAction.mechanism(),
-                    null,
-                    "review the use in an emergency of request "
-                            + used.request().id());
+            GovernedAction review = GovernedAction.onKey(
+                            governedAction.token(),
+                            governedAction.requester(),
+                            governedAction.action(),
+                            GovernedOperation.REVIEW,
+                            governedAction.key(),
+                            "review the use in an emergency of request "
+                                    + used.request().id())
+                    .using(governedAction.mechanism(), null, ImpliedOperations.NOTHING);
             request(
                     tx,
                     state,

@@ -7,6 +7,7 @@ import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.audit.cbor.CborWriter;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.module.Message;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param mechanism CKM_*
  * @param parameters digest of the mechanism's parameters, null if there are none
  * @param data digest of what the key is used on
- * @param account who asked
+ * @param requester who asked
  * @param result what the use gives, sealed
  * @param message what modules see of it, sealed; null if the policy has none
  */
@@ -38,7 +39,7 @@ public record SavedUse(
         @Nullable Long mechanism,
         byte @Nullable [] parameters,
         byte[] data,
-        String account,
+        RequesterId requester,
         byte[] result,
         byte @Nullable [] message) {
     private static final long FORMAT = 1;
@@ -60,21 +61,21 @@ public record SavedUse(
                         governedAction.mechanism(),
                         governedAction.parameters(),
                         data,
-                        governedAction.requester().account(),
+                        governedAction.requester().id(),
                         result,
                         message);
     }
 
-    /** A copy of this use by {@code requester}, with the reopened key. */
+    /** A copy of this use by {@code caller}, with the reopened key. */
     public GovernedUse by(
             Governance governance,
             UUID token,
-            Requester requester,
+            Requester caller,
             HsmObject opened,
             ImpliedOperations given,
             @Nullable Message seen) {
-        GovernedAction governedAction = new GovernedAction(
-                token, requester, action, operation, opened, null, mechanism, parameters, null, given, false);
+        GovernedAction governedAction =
+                GovernedAction.onKey(token, caller, action, operation, opened).using(mechanism, parameters, given);
         return new GovernedUse(governance, governedAction, data, seen);
     }
 
@@ -89,7 +90,7 @@ public record SavedUse(
         fields.put(7, mechanism);
         fields.put(8, parameters);
         fields.put(9, data);
-        fields.put(10, account);
+        fields.put(10, requester.text());
         fields.put(11, result);
         fields.put(12, message);
         return CborWriter.encode(fields.dictionary());
@@ -111,7 +112,7 @@ public record SavedUse(
                     fields.optionalNumber(7),
                     fields.optionalBytes(8, DIGEST),
                     fields.bytes(9, DIGEST),
-                    fields.text(10),
+                    RequesterId.parse(fields.text(10)),
                     fields.anyBytes(11),
                     format == FORMAT ? null : fields.anyBytes(12));
             fields.requireNoMore();

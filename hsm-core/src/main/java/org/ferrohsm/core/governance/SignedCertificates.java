@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.RequestRecord;
@@ -27,7 +28,7 @@ import org.ferrohsm.crypto.object.HsmObject;
 public final class SignedCertificates {
     private static final int MAX_KEPT = 1024;
 
-    private record Signer(UUID token, String account) {}
+    private record Signer(UUID token, RequesterId requester) {}
 
     private record Signed(RequestRecord approval, long time) {}
 
@@ -123,6 +124,6 @@ public final class SignedCertificates {
     }
 
     private static Signer signer(GovernedAction action) {
-        return new Signer(action.token(), action.requester().account());
+        return new Signer(action.token(), action.requester().id());
     }
 }

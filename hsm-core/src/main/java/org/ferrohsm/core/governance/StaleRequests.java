@@ -83,7 +83,9 @@ public record StaleRequests(Governance governance) {
         RequestWording.origin(opened).ifPresent(job -> {
             for (RequestRecord open : governance.requestStore().all(tx, state)) {
                 Subject subject = open.request().subject();
-                if (client(subject).equals(client(opened.subject()))
+                if (subject.requester()
+                                .account()
+                                .equals(opened.subject().requester().account())
                         && Objects.equals(subject.object(), opened.subject().object())
                         && subject.operation() == opened.subject().operation()
                         && lastJob(tx, state, open.request())
@@ -93,10 +95,6 @@ public record StaleRequests(Governance governance) {
                 }
             }
         });
-    }
-
-    private static String client(Subject subject) {
-        return subject.requester().split(" ", 2)[0];
     }
 
     /** Notes that another job or attempt has made the same call. The request keeps its votes, and is no longer stale. */

@@ -110,7 +110,7 @@ public record TimeReset(Governance governance) {
             // A clock that has gone back since would revive more than the approvers saw, so it needs a new request.
             earlier = open.stream()
                     .filter(record -> record.request().subject().operation() == GovernedOperation.TIME
-                            && record.request().subject().requester().equals(requester.account())
+                            && record.request().subject().requester().equals(requester.id())
                             && !record.isOverdue(state.now())
                             && askedAt(record) <= state.byClock() + TimeCorrection.SKEW.toMillis())
                     .reduce((older, newer) -> newer);

@@ -8,14 +8,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.ActivePolicy;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.policy.FetchRules;
-import org.ferrohsm.core.named.KmipChanges;
 import org.ferrohsm.core.named.NamedKey;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.text.Glob;
@@ -39,8 +40,7 @@ final class UnfetchableKeys {
         for (long handle : session.access().find(held)) {
             HsmObject key = session.access().open(handle, Fault.OBJECT_HANDLE_INVALID);
             String client = KmipKey.client(key.attributes());
-            withoutRight(client, key, clients)
-                    .or(() -> policy.flatMap(active -> KmipChanges.fetchDenial(active.policy(), key.attributes(), now)))
+            denial(client, key, clients, policy, now)
                     .ifPresent(reason -> labels.computeIfAbsent(new Refusal(client, reason), first -> new ArrayList<>())
                             .add(KeyWording.quoted(key)));
         }
@@ -51,7 +51,8 @@ final class UnfetchableKeys {
         return sentences;
     }
 
-    private static Optional<String> withoutRight(String name, HsmObject key, List<Client> clients) {
+    private static Optional<String> denial(
+            String name, HsmObject key, List<Client> clients, Optional<ActivePolicy> policy, Instant now) {
         Optional<Client> client =
                 clients.stream().filter(each -> each.name().equals(name)).findFirst();
         if (client.isEmpty()) {
@@ -60,7 +61,11 @@ final class UnfetchableKeys {
         if (!FetchRules.canFetch(client.get())) {
             return Optional.of("it lacks the right kmip or fetch");
         }
-        return Optional.of("the label is not among its keys")
-                .filter(reason -> !Glob.matchesAny(client.get().keys(), NamedKey.nameOf(key)));
+        if (!Glob.matchesAny(client.get().keys(), NamedKey.nameOf(key))) {
+            return Optional.of("the label is not among its keys");
+        }
+        RequesterId requester = RequesterId.ofClient(name, client.get().owners());
+        return policy.flatMap(active ->
+                FetchRules.denial(active.policy(), requester, GovernedAction.facts(key), key.attributes()::flag, now));
     }
 }

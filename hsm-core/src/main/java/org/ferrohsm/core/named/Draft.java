@@ -10,11 +10,13 @@ import java.util.Set;
 import java.util.UUID;
 import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.admin.NamedKeyOperations.Action;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.StoredClients;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.session.Session;
@@ -143,6 +145,11 @@ final class Draft implements AutoCloseable {
             AuditAction action, GovernedOperation operation, @Nullable HsmObject object, @Nullable String description) {
         return GovernedAction.onKey(
                 session.access().token(), Gate.requester(session), action, operation, object, description);
+    }
+
+    /** The requester whom the policy sees when this client fetches a key, whoever makes the change. */
+    RequesterId requesterOf(String client) {
+        return StoredClients.requester(named.governance(), session.access().token(), client);
     }
 
     /** Records a refusal, and returns it to be thrown. A job reports what it skips itself. */

@@ -73,8 +73,7 @@ final class EffectText {
     private Optional<String> loss(Step step) {
         AttributeSet after = draft.change.after(step.object());
         String client = "; the client " + KmipKey.client(after);
-        return draft.policy
-                .flatMap(active -> KmipChanges.fetchDenial(active.policy(), after, Instant.EPOCH))
+        return KmipChanges.fetchDenial(draft, after, Instant.EPOCH)
                 .map(reason -> client + " then cannot fetch it (" + reason + ")")
                 .or(() -> Optional.of(client + " can fetch it only while that label is among its keys")
                         .filter(text -> step.action == Action.RENAME));

@@ -19,7 +19,6 @@ import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.policy.FetchRules;
-import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.profile.StateRules;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyState;
@@ -52,24 +51,26 @@ public final class KmipChanges {
     }
 
     /** Why the policy would deny a held key with these attributes to its client. */
-    public static Optional<String> fetchDenial(PolicyDocument policy, AttributeSet key, Instant now) {
-        return KmipKey.isHeld(key)
-                ? FetchRules.denial(policy, KmipKey.client(key), GovernedAction.facts(key), key::flag, now)
-                : Optional.empty();
+    static Optional<String> fetchDenial(Draft draft, AttributeSet key, Instant now) {
+        return draft.policy
+                .filter(active -> KmipKey.isHeld(key))
+                .flatMap(active -> FetchRules.denial(
+                        active.policy(),
+                        draft.requesterOf(KmipKey.client(key)),
+                        GovernedAction.facts(key),
+                        key::flag,
+                        now));
     }
 
     /** The client would encrypt its data with the key, and miss it only at its next start. */
     private static void requireFetchable(Draft draft, HsmObject key, AttributeSet after) {
-        draft.policy
-                .flatMap(active ->
-                        fetchDenial(active.policy(), after, draft.named.clock().instant()))
-                .ifPresent(reason -> {
-                    throw draft.refuse(
-                            draft.has(Action.ADD) ? AuditAction.OBJECT_CREATE : AuditAction.OBJECT_CHANGE,
-                            key,
-                            Reason.POLICY_DENIED.because("the policy would not let the client fetch this key (" + reason
-                                    + "): add a rule for \"fetch\" that covers it"));
-                });
+        fetchDenial(draft, after, draft.named.clock().instant()).ifPresent(reason -> {
+            throw draft.refuse(
+                    draft.has(Action.ADD) ? AuditAction.OBJECT_CREATE : AuditAction.OBJECT_CHANGE,
+                    key,
+                    Reason.POLICY_DENIED.because("the policy would not let the client fetch this key (" + reason
+                            + "): add a rule for \"fetch\" that covers it"));
+        });
     }
 
     /** Does nothing to a key that already has the state, so that a client can retry. */

@@ -62,7 +62,7 @@ final class NameAdmission {
                         && draft.policy
                                 .filter(active -> FetchRules.needsConsent(
                                         active.policy(),
-                                        reserved.client(),
+                                        draft.requesterOf(reserved.client()),
                                         reserved.name(),
                                         reserved.tags(),
                                         draft.named.clock().instant()))

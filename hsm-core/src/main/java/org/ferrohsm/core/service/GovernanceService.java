@@ -272,7 +272,9 @@ public final class GovernanceService {
                 null,
                 null,
                 given(operation, mechanism, choosesNonce),
-                recovery);
+                recovery,
+                List.of(),
+                null);
         return formats.explain(
                 session, activePolicy, action, message, governance.explain(activePolicy, action, message));
     }

@@ -190,7 +190,9 @@ final class PolicyEnforcer {
                 CallBytes.parameters(use.call.parameters()),
                 null,
                 given,
-                false);
+                false,
+                List.of(),
+                null);
     }
 
     /** Whether the caller knows the nonce beforehand: a counter is known where the token's profile begins it at zero. */

@@ -113,7 +113,7 @@ public final class SavedCalls {
         Kept kept = governance
                 .kept(token, id)
                 .filter(each -> each.use().function().equals(function)
-                        && each.use().account().equals(Gate.requester(session).account()))
+                        && each.use().requester().equals(Gate.requester(session).id()))
                 .orElseThrow(
                         () -> Fault.SAVED_STATE_INVALID.because("this account has no saved call with that identifier"));
         SavedUse use = kept.use();

@@ -16,6 +16,7 @@ import org.ferrohsm.core.governance.CallBytes;
 import org.ferrohsm.core.governance.ForeignApproval;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.ImpliedOperations;
 import org.ferrohsm.core.governance.content.SignedInput;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.session.Session;
@@ -76,16 +77,13 @@ public final class ShareGate {
         });
         gate.check(session, AuditAction.COSIGN, share, mechanism, Cka.CKA_SIGN);
         gate.states().admit(session, use(share, call), gate.states().stamp(session), false);
-        return new GovernedAction(
-                session.access().token(),
-                Gate.requester(session),
-                AuditAction.COSIGN,
-                GovernedOperation.SIGN,
-                share,
-                null,
-                mechanism.type(),
-                CallBytes.parameters(mechanism.parameters()),
-                null);
+        return GovernedAction.onKey(
+                        session.access().token(),
+                        Gate.requester(session),
+                        AuditAction.COSIGN,
+                        GovernedOperation.SIGN,
+                        share)
+                .using(mechanism.type(), CallBytes.parameters(mechanism.parameters()), ImpliedOperations.NOTHING);
     }
 
     private static PolicyEnforcer.Use use(HsmObject share, SigningCall call) {

@@ -16,6 +16,7 @@ import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.ImpliedOperations;
 import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.session.Session;
@@ -116,7 +117,7 @@ public record SharedSecrets(KeyService keys, ObjectService objects, Governance g
 
     private static GovernedAction action(
             Session session, AuditAction action, GovernedOperation operation, HsmObject key, @Nullable Long mechanism) {
-        return new GovernedAction(
-                session.access().token(), Gate.requester(session), action, operation, key, null, mechanism, null, null);
+        return GovernedAction.onKey(session.access().token(), Gate.requester(session), action, operation, key)
+                .using(mechanism, null, ImpliedOperations.NOTHING);
     }
 }

@@ -4,6 +4,7 @@ package org.ferrohsm.core.session;
 
 import java.util.Set;
 import java.util.UUID;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.admin.ClientOperations.CredentialInfo;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.token.Confinement;
@@ -15,7 +16,7 @@ public interface RemoteClient extends Confinement {
      *
      * @param requester what policies and requests call the client
      */
-    record Terms(String requester, Set<Right> rights) {}
+    record Terms(RequesterId requester, Set<Right> rights) {}
 
     /** The only token that it sees. */
     UUID token();
@@ -27,7 +28,7 @@ public interface RemoteClient extends Confinement {
 
     /** Its name, such as {@code web}. */
     default String name() {
-        return login().substring(login().indexOf(':') + 1);
+        return RequesterId.clientOf(login()).orElseThrow();
     }
 
     /** The same for all credentials of one client of one token, on every node. */

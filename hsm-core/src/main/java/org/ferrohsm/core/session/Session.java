@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.call.OperationKind;
 import org.ferrohsm.core.call.SessionInfo;
 import org.ferrohsm.core.fault.Fault;
@@ -78,7 +79,7 @@ public final class Session {
     }
 
     /** The client of the HTTP service that a session works for, as approval requests name it. */
-    public record Delegation(String requester, String purpose, String origin) {}
+    public record Delegation(RequesterId requester, String purpose, String origin) {}
 
     public void actFor(Delegation client) {
         delegation = client;

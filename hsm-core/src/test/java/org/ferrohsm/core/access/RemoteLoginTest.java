@@ -114,7 +114,7 @@ class RemoteLoginTest {
         assertFault(Fault.ACTION_PROHIBITED, () -> hsm.slots().initToken(session.application(), slot, pin, "x"));
         hsm.sessions().login(session, Cku.CKU_USER, pin);
         assertFault(Fault.USER_ALREADY_LOGGED_IN, () -> hsm.sessions().login(session, Cku.CKU_USER, pin));
-        assertEquals("client:web owner:alice", Gate.requester(session).account());
+        assertEquals("client:web owner:alice", Gate.requester(session).id().text());
         assertEquals("remote pid 0 as client:web", session.access().actor().verified());
     }
 

@@ -28,6 +28,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.log.Pruning;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.audit.verify.AuditEvidence;
 import org.ferrohsm.core.admin.Administration;
 import org.ferrohsm.core.admin.ClientOperations.Client;
@@ -82,7 +83,9 @@ class AdministeredOperationsTest {
                 GovernedOperation operation = GovernedOperation.valueOf(
                         heading.substring(GOVERNED.length()).toUpperCase(Locale.ROOT));
                 List<Ask> asks = List.of(Ask.called(operation, new KeyFacts(Set.of(), -1, "")));
-                assertInstanceOf(Decision.NeedsApproval.class, policy.decide(asks, null, "uid:0", Instant.EPOCH));
+                assertInstanceOf(
+                        Decision.NeedsApproval.class,
+                        policy.decide(asks, null, RequesterId.parse("uid:0"), Instant.EPOCH));
             } else {
                 assertTrue(heading.matches("free .{10,}"), heading);
             }

@@ -104,7 +104,7 @@ class GovernanceTest {
 
     private String account() {
         UUID request = refused(() -> governed.sign(session, key, "whose"));
-        return governed.request(request).request().subject().requester();
+        return governed.request(request).request().subject().requester().text();
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.Subject;
@@ -23,7 +24,8 @@ class RequestRoomTest {
     private final List<RequestRecord> open = new ArrayList<>();
 
     private static Subject subject(GovernedOperation operation, @Nullable UUID key, String account) {
-        return new Subject(new UUID(0, 0), operation, key, key == null ? null : 1L, null, null, null, account);
+        return new Subject(
+                new UUID(0, 0), operation, key, key == null ? null : 1L, null, null, null, RequesterId.parse(account));
     }
 
     /** One more open request, opened after the others. */

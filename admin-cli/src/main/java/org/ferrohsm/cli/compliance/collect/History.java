@@ -16,8 +16,8 @@ import org.ferrohsm.audit.record.Actor;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.audit.search.LoneRecord;
-import org.ferrohsm.core.governance.people.Requesters;
 
 /** What the log says about those who have access now, whatever the period. */
 final class History {
@@ -87,7 +87,7 @@ final class History {
         if (event.is(AuditAction.KEY_USE_CLOSE) || event.is(AuditAction.LOGOUT)) {
             return;
         }
-        if (login.startsWith(Requesters.client(""))) {
+        if (RequesterId.clientOf(login).isPresent()) {
             used.put(new Holder(token, Kind.CLIENT, lone.actor()), time);
         } else if (event.is(AuditAction.LOGIN)) {
             person(token, event).ifPresent(person -> used.put(person, time));

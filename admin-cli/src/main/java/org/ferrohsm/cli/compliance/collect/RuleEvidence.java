@@ -133,7 +133,7 @@ final class RuleEvidence {
                     request.id(),
                     request.subject().operation(),
                     request.label(),
-                    request.subject().requester(),
+                    request.subject().requester().text(),
                     PolicyWording.people(request.quorum()),
                     record.state(),
                     opened);

@@ -10,13 +10,13 @@ import org.ferrohsm.audit.record.Actor;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.audit.search.LoneRecord;
 import org.ferrohsm.cli.compliance.archive.Row;
 import org.ferrohsm.cli.compliance.archive.Sheet;
 import org.ferrohsm.cli.compliance.control.Assessment;
 import org.ferrohsm.cli.compliance.control.Check;
 import org.ferrohsm.cli.compliance.control.Words;
-import org.ferrohsm.core.governance.people.Requesters;
 
 /** Counts what is too frequent to list: logins, and each node's records in the period. */
 final class Totals {
@@ -66,7 +66,7 @@ final class Totals {
         if (event.is(AuditAction.SIGN_IN)) {
             return new Login(token, lone.actor(), "", "approver");
         }
-        if (caller != null && caller.login().startsWith(Requesters.client(""))) {
+        if (caller != null && RequesterId.clientOf(caller.login()).isPresent()) {
             return new Login(token, lone.actor(), role, "client");
         }
         // Records without a caller name a process, and there is no end to those.

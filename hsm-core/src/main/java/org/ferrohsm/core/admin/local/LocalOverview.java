@@ -30,7 +30,6 @@ import org.ferrohsm.core.admin.ServiceOperations.KeyInfo;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
-import org.ferrohsm.core.governance.approval.RequestWording;
 import org.ferrohsm.core.governance.policy.PolicyWording;
 import org.ferrohsm.core.keyring.KeyOverview;
 import org.ferrohsm.core.overview.MembershipHistory;
@@ -79,7 +78,7 @@ record LocalOverview(LocalAdministration hsm) implements OverviewOperations {
                         .map(change -> new ChangeView(
                                 change.time(),
                                 change.request(),
-                                RequestWording.askedBy(change.requester()),
+                                change.requester().describe(),
                                 change.approvedBy(),
                                 ApprovalViews.lines(change.difference())))
                         .toList());

@@ -3,7 +3,6 @@
 package org.ferrohsm.core.governance.approval;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -62,24 +61,7 @@ public final class RequestWording {
 
     /** For example {@code ci (owner dev)}, {@code alice (uid:1000)} or {@code uid:1000}. */
     public static String askedBy(Request request) {
-        return askedBy(request.subject().requester());
-    }
-
-    /** Like {@link #askedBy(Request)}, for a requester as {@link Subject} has it. */
-    public static String askedBy(String requester) {
-        // Who has started a run is a part of its origin.
-        String[] words =
-                requester.replaceAll(" " + JobOrigin.ACCOUNT.pattern(), "").split(" ", -1);
-        if (words.length == 1) {
-            return words[0].replaceFirst("^client:", "");
-        }
-        String rest = Arrays.stream(words)
-                .skip(1)
-                .map(word -> word.replaceFirst("^owner:", ""))
-                .collect(Collectors.joining(", "));
-        return words[0].startsWith("client:")
-                ? words[0].substring("client:".length()) + (words.length > 2 ? " (owners " : " (owner ") + rest + ")"
-                : rest + " (" + words[0] + ")";
+        return request.subject().requester().describe();
     }
 
     /** For example {@code two of "release" and one of "officers"}. */

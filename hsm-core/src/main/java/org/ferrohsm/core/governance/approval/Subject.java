@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.governance.approval;
 
-import java.util.List;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.audit.cbor.CborWriter;
 import org.ferrohsm.audit.cbor.RecordFields;
+import org.ferrohsm.audit.record.RequesterId;
+import org.ferrohsm.core.admin.JobOrigin;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param parameters digest of the mechanism's parameters; null where there are none; in an activation, that of the key
  *     that is wrapped, if any
  * @param data digest of what is signed, decrypted, wrapped, put in force ...; null in an activation
- * @param requester the account that asks, e.g. {@code uid:1000}, and after a space who has logged in by name
+ * @param requester who asks
  */
 public record Subject(
         UUID token,
@@ -32,15 +32,15 @@ public record Subject(
         @Nullable Long mechanism,
         byte @Nullable [] parameters,
         byte @Nullable [] data,
-        String requester) {
+        RequesterId requester) {
     static final int HASH = 32;
 
     private static final String PURPOSE = "ferrohsm-approval-subject-v1";
 
-    /** A copy with more accounts in the requester, whose people then cannot approve it. */
-    public Subject alsoAskedBy(List<String> accounts) {
-        String all = requester + accounts.stream().map(" "::concat).collect(Collectors.joining());
-        return new Subject(token, operation, object, objectVersion, mechanism, parameters, data, all);
+    /** A copy whose requester includes whoever has started the job, who then cannot approve it. */
+    public Subject alsoAskedBy(JobOrigin job) {
+        return new Subject(
+                token, operation, object, objectVersion, mechanism, parameters, data, requester.withStarter(job));
     }
 
     /** The digest by which a repeated call finds its request. */
@@ -59,7 +59,7 @@ public record Subject(
         fields.put(8, mechanism);
         fields.put(9, parameters);
         fields.put(10, data);
-        fields.put(11, requester);
+        fields.put(11, requester.text());
     }
 
     static Subject take(RecordFields fields) {
@@ -71,7 +71,7 @@ public record Subject(
                 fields.optionalNumber(8),
                 fields.optionalBytes(9, HASH),
                 fields.optionalBytes(10, HASH),
-                fields.text(11));
+                RequesterId.parse(fields.text(11)));
     }
 
     private static GovernedOperation operation(String name) {

@@ -9,6 +9,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.people.Approver;
 import org.ferrohsm.core.governance.people.ApproverKey;
@@ -128,7 +129,7 @@ public final class VoteCounter {
         if (rules.contains(ApprovalRule.REQUESTER_APART)
                 && approver.asks(request.subject().requester())) {
             boolean hasStarted = RequestWording.origin(request)
-                    .filter(job -> approver.asks(String.join(" ", job.starterAccounts())))
+                    .filter(job -> approver.asks(RequesterId.ofStarter(job)))
                     .isPresent();
             return Optional.of(
                     hasStarted

@@ -19,6 +19,7 @@ import org.ferrohsm.core.governance.approval.FileList;
 import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.people.Passkey;
 import org.ferrohsm.core.governance.policy.FetchRules;
+import org.ferrohsm.core.governance.policy.FetchRules.Fetcher;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.PolicyDifference;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
@@ -141,8 +142,18 @@ public final class Difference {
         PolicyDocument after = policy(item.after().orElseThrow());
         return change.items().stream()
                 .filter(each -> each.kind() == Kind.CLIENT)
-                .flatMap(each -> FetchRules.loss(before, after, each.name(), fetchable(each.after())).stream())
+                .flatMap(client -> FetchRules.loss(
+                        before,
+                        fetcher(client, client.before().or(client::after)),
+                        after,
+                        fetcher(client, client.after()))
+                        .stream())
                 .toList();
+    }
+
+    /** A client with the owners in {@code side}, and the keys that it has after the change. */
+    private static Fetcher fetcher(Item client, Optional<Fields> side) {
+        return new Fetcher(client.name(), side.orElse(Fields.NONE).list("owners"), fetchable(client.after()));
     }
 
     /** The patterns of the keys that a client may fetch. */

@@ -8,6 +8,7 @@ import java.util.UUID;
 import org.ferrohsm.audit.cbor.CborWriter;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.cbor.RowFields;
+import org.ferrohsm.audit.record.RequesterId;
 
 /**
  * A change that was made.
@@ -16,7 +17,8 @@ import org.ferrohsm.audit.cbor.RowFields;
  * @param request empty if no policy asked for approval
  * @param text as {@link ChangeText} encodes it
  */
-public record PastChange(long time, Optional<UUID> request, String requester, List<String> approvedBy, byte[] text) {
+public record PastChange(
+        long time, Optional<UUID> request, RequesterId requester, List<String> approvedBy, byte[] text) {
     public List<Difference.Line> difference() {
         return Difference.of(ChangeText.decode(text));
     }
@@ -25,7 +27,7 @@ public record PastChange(long time, Optional<UUID> request, String requester, Li
         RecordFields fields = RowFields.begin();
         fields.put(2, time);
         fields.put(3, request.orElse(null));
-        fields.put(4, requester);
+        fields.put(4, requester.text());
         fields.put(5, String.join(" ", approvedBy));
         fields.put(6, text);
         return CborWriter.encode(fields.dictionary());
@@ -37,7 +39,7 @@ public record PastChange(long time, Optional<UUID> request, String requester, Li
                 fields -> new PastChange(
                         fields.number(2),
                         Optional.ofNullable(fields.optionalUuid(3)),
-                        fields.text(4),
+                        RequesterId.parse(fields.text(4)),
                         RowFields.words(fields.text(5)),
                         fields.anyBytes(6)));
     }

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.ferrohsm.audit.record.RequesterId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param mechanism the name of a CKM_*, empty if the operation has none
  */
-public record CallFacts(String operation, String mechanism, String label, Set<String> tags, String requester) {
+public record CallFacts(String operation, String mechanism, String label, Set<String> tags, RequesterId requester) {
     /** The input for a module. {@code message} is null for an operation that has none. */
     public ModuleInput input(@Nullable Message message, boolean showsData) {
         String json = "{"
@@ -21,7 +22,7 @@ public record CallFacts(String operation, String mechanism, String label, Set<St
                 + "\"label\":" + quoted(label)
                 + ",\"mechanism\":" + quoted(mechanism)
                 + ",\"operation\":" + quoted(operation)
-                + ",\"requester\":" + quoted(requester)
+                + ",\"requester\":" + quoted(requester.text())
                 + ",\"tags\":[" + tags.stream().sorted().map(CallFacts::quoted).collect(Collectors.joining(","))
                 + "]}";
         return new ModuleInput(

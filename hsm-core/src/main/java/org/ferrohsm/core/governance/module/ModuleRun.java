@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.ck.Ckm;
 
 /**
@@ -24,7 +25,7 @@ public record ModuleRun(String module, CallFacts facts, String input, long steps
         }
         return event.label(facts.label())
                 .detail("operation", facts.operation())
-                .detail("requester", facts.requester())
+                .detail("requester", facts.requester().text())
                 .detail("module", module)
                 .detail("module-input", input)
                 .detail("steps", steps)
@@ -41,7 +42,7 @@ public record ModuleRun(String module, CallFacts facts, String input, long steps
                 event.text("tags").stream()
                         .flatMap(tags -> Stream.of(tags.split(",", -1)))
                         .collect(Collectors.toSet()),
-                event.text("requester").orElse(""));
+                RequesterId.parse(event.text("requester").orElse("")));
         return event.text("module-input")
                 .map(input -> new ModuleRun(
                         event.text("module").orElse(""),

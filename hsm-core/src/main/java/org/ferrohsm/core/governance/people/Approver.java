@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.audit.cbor.CborValue;
 import org.ferrohsm.audit.cbor.RecordFields;
+import org.ferrohsm.audit.record.RequesterId;
 
 /**
  * A key by which a person approves.
@@ -40,9 +41,8 @@ public record Approver(
     }
 
     /** Whether the person is a request's {@code requester}: by an account of theirs, by their name, or as the owner of a client. */
-    public boolean asks(String requester) {
-        return Requesters.names(requester, person)
-                || Arrays.stream(requester.split(" ", -1)).anyMatch(accounts::contains);
+    public boolean asks(RequesterId requester) {
+        return requester.names(person) || requester.isAmong(accounts);
     }
 
     /** What an invited person's passkey is called. Their key file has their own name. */

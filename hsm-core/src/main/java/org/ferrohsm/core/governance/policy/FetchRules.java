@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.ck.Cka;
@@ -22,6 +23,17 @@ import org.ferrohsm.core.text.Glob;
 public final class FetchRules {
 
     private static final Set<Long> USES_OF_HELD_KEYS = Set.of(Cka.CKA_ENCRYPT, Cka.CKA_DECRYPT);
+
+    /** A client with what decides on its fetches. {@code patterns} are those of the keys that its rights let it fetch. */
+    public record Fetcher(String name, List<String> owners, List<String> patterns) {
+        public static Fetcher of(Client client) {
+            return new Fetcher(client.name(), client.owners(), fetchable(client));
+        }
+
+        private RequesterId requester() {
+            return RequesterId.ofClient(name, owners);
+        }
+    }
 
     private FetchRules() {}
 
@@ -37,7 +49,7 @@ public final class FetchRules {
 
     /** Why the policy denies this client the key. A fetch that needs approval, or is counted, is not denied. */
     public static Optional<String> denial(
-            PolicyDocument policy, String client, KeyFacts key, LongPredicate permits, Instant now) {
+            PolicyDocument policy, RequesterId client, KeyFacts key, LongPredicate permits, Instant now) {
         return decide(policy, client, key, permits, now) instanceof Decision.Deny deny
                 ? Optional.of(deny.reason())
                 : Optional.empty();
@@ -45,7 +57,7 @@ public final class FetchRules {
 
     /** Whether approvers or a module would decide each time that this client fetches a key with this label and these tags. */
     public static boolean needsConsent(
-            PolicyDocument policy, String client, String label, Set<String> tags, Instant now) {
+            PolicyDocument policy, RequesterId client, String label, Set<String> tags, Instant now) {
         return Stream.of(Cko.CKO_SECRET_KEY, Cko.CKO_PRIVATE_KEY)
                 .map(objectClass -> new KeyFacts(tags, objectClass, label))
                 .map(key -> decide(policy, client, key, USES_OF_HELD_KEYS::contains, now))
@@ -53,11 +65,11 @@ public final class FetchRules {
     }
 
     private static Decision decide(
-            PolicyDocument policy, String client, KeyFacts key, LongPredicate permits, Instant now) {
+            PolicyDocument policy, RequesterId client, KeyFacts key, LongPredicate permits, Instant now) {
         List<Ask> asks = Stream.concat(
                         Stream.of(Ask.called(GovernedOperation.FETCH, key)), implied(key, permits).stream())
                 .toList();
-        return policy.decide(asks, null, "client:" + client, now);
+        return policy.decide(asks, null, client, now);
     }
 
     /**
@@ -66,23 +78,46 @@ public final class FetchRules {
      */
     public static List<String> losses(Optional<PolicyDocument> before, PolicyDocument after, List<Client> clients) {
         return clients.stream()
-                .flatMap(client -> loss(before, after, client.name(), fetchable(client)).stream())
+                .map(Fetcher::of)
+                .flatMap(client -> loss(before, client, after, client).stream())
                 .toList();
     }
 
-    /** What a new policy takes from one client, which may fetch the keys that match {@code patterns}. */
+    /** What the rules take from a client if the policy changes, or its owners, or both. */
     public static Optional<String> loss(
-            Optional<PolicyDocument> before, PolicyDocument after, String client, List<String> patterns) {
-        return examples(after, patterns)
-                .filter(key -> before.flatMap(old -> denial(old, client, key)).isEmpty())
-                .flatMap(key -> denial(after, client, key)
-                        .map(reason -> "the client " + client + " can then no longer fetch its "
-                                + (key.tags().isEmpty() ? "" : "tagged ") + "keys " + key.label() + " (" + reason + ")")
-                        .stream())
+            Optional<PolicyDocument> policyBefore, Fetcher before, PolicyDocument policyAfter, Fetcher after) {
+        return lostKey(policyBefore, before, policyAfter, after)
+                .map(key -> "the client " + after.name + " can then no longer fetch its " + keysLike(key) + " ("
+                        + denial(policyAfter, after, key).orElseThrow() + ")");
+    }
+
+    /** What the rules give to a client whose owners change. The policy may change with them. */
+    public static Optional<String> gain(
+            PolicyDocument policyBefore, Fetcher before, PolicyDocument policyAfter, Fetcher after) {
+        if (before.owners.equals(after.owners)) {
+            return Optional.empty();
+        }
+        // It gains what the way back would take.
+        return lostKey(Optional.of(policyAfter), after, policyBefore, before)
+                .map(key -> "the client " + after.name + " can then fetch its " + keysLike(key));
+    }
+
+    /** An example of the keys that a client has in two states, and that the rules deny it only in the second. */
+    private static Optional<KeyFacts> lostKey(
+            Optional<PolicyDocument> firstPolicy, Fetcher first, PolicyDocument secondPolicy, Fetcher second) {
+        return examples(secondPolicy, first.patterns, second.patterns)
+                .filter(key -> firstPolicy
+                        .flatMap(policy -> denial(policy, first, key))
+                        .isEmpty())
+                .filter(key -> denial(secondPolicy, second, key).isPresent())
                 .findFirst();
     }
 
-    /** What a client loses by its own change, or by its removal if {@code after} is empty. */
+    private static String keysLike(KeyFacts example) {
+        return (example.tags().isEmpty() ? "" : "tagged ") + "keys " + example.label();
+    }
+
+    /** What a client loses by a change of its rights or patterns, or by its removal if {@code after} is empty. */
     public static Optional<String> loss(Client before, Optional<Client> after) {
         return loss(
                 before.name(),
@@ -109,15 +144,16 @@ public final class FetchRules {
     }
 
     /** At a fixed moment, so that every approver reads the same. */
-    private static Optional<String> denial(PolicyDocument policy, String client, KeyFacts key) {
-        return denial(policy, client, key, USES_OF_HELD_KEYS::contains, Instant.EPOCH);
+    private static Optional<String> denial(PolicyDocument policy, Fetcher client, KeyFacts key) {
+        return denial(policy, client.requester(), key, USES_OF_HELD_KEYS::contains, Instant.EPOCH);
     }
 
-    /** A pattern stands for the labels that it matches, since it matches itself. */
-    private static Stream<KeyFacts> examples(PolicyDocument policy, List<String> patterns) {
+    /** Keys that match both lists of patterns. A pattern stands for the labels that it matches, since it matches itself. */
+    private static Stream<KeyFacts> examples(PolicyDocument policy, List<String> some, List<String> others) {
         List<String> labels = Stream.concat(
-                        patterns.stream(), policy.rules().stream().flatMap(rule -> rule.labels().stream()))
-                .filter(label -> Glob.matchesAny(patterns, label))
+                        Stream.of(some, others), policy.rules().stream().map(PolicyRule::labels))
+                .flatMap(List::stream)
+                .filter(label -> Glob.matchesAny(some, label) && Glob.matchesAny(others, label))
                 .distinct()
                 .toList();
         return Stream.concat(Stream.of(Set.<String>of()), policy.tags().stream().map(Set::of))

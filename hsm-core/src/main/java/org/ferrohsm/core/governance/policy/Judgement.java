@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.ck.Cko;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class Judgement {
     private final PolicyDocument policy;
     private final @Nullable Long mechanism;
-    private final String account;
+    private final RequesterId requester;
     private final Instant now;
 
     /** The rules that cover the call, each with why. */
@@ -29,10 +30,10 @@ final class Judgement {
     private final Set<Decision.Question> questions = new LinkedHashSet<>();
     private @Nullable ApprovalTerms terms;
 
-    Judgement(PolicyDocument policy, @Nullable Long mechanism, String account, Instant now) {
+    Judgement(PolicyDocument policy, @Nullable Long mechanism, RequesterId requester, Instant now) {
         this.policy = policy;
         this.mechanism = mechanism;
-        this.account = account;
+        this.requester = requester;
         this.now = now;
     }
 
@@ -98,7 +99,8 @@ final class Judgement {
 
     private Optional<String> take(Ask ask, List<PolicyRule> covering) {
         for (PolicyRule rule : covering) {
-            Optional<String> objection = rule.objection(mechanism, account, now).or(() -> consult(ask, rule));
+            Optional<String> objection =
+                    rule.objection(mechanism, requester, now).or(() -> consult(ask, rule));
             if (objection.isPresent()) {
                 return Optional.of(rule.named() + ": " + objection.get() + because(ask));
             }
@@ -129,7 +131,7 @@ final class Judgement {
                 return Optional.of(rule.named() + ": its formats would not apply to an exported copy of the key");
             }
             Optional<String> objection =
-                    consult(ask, rule).or(() -> named ? Optional.empty() : rule.objection(mechanism, account, now));
+                    consult(ask, rule).or(() -> named ? Optional.empty() : rule.objection(mechanism, requester, now));
             if (objection.isPresent()) {
                 return Optional.of(rule.named() + ": " + objection.get() + because(ask));
             }

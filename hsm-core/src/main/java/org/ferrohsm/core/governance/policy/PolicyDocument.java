@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -54,10 +55,10 @@ public record PolicyDocument(
      *
      * @param asks what happens to which key
      * @param mechanism CKM_*, null where there is none
-     * @param account who asks
+     * @param requester who asks
      * @param now by the wall clock
      */
-    public Decision decide(List<Ask> asks, @Nullable Long mechanism, String account, Instant now) {
+    public Decision decide(List<Ask> asks, @Nullable Long mechanism, RequesterId requester, Instant now) {
         for (Ask ask : asks) {
             if (ask.operation().isOptionalAdministration() && !administered.contains(ask.operation())) {
                 return new Decision.Allow(
@@ -74,7 +75,7 @@ public record PolicyDocument(
                 return new Decision.Deny("no rule mentions the key's tag " + String.join(", ", unknown));
             }
         }
-        return new Judgement(this, mechanism, account, now).of(asks);
+        return new Judgement(this, mechanism, requester, now).of(asks);
     }
 
     /** The decision for a key that is out of use: the administration must approve as well. */

@@ -4,11 +4,11 @@ package org.ferrohsm.core.governance.policy;
 
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.ck.Ckm;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +71,7 @@ public record PolicyRule(
     }
 
     /** Why it forbids what it covers, empty if it does not. */
-    Optional<String> objection(@Nullable Long mechanism, String account, Instant now) {
+    Optional<String> objection(@Nullable Long mechanism, RequesterId requester, Instant now) {
         if (deny) {
             return Optional.of("it is forbidden");
         }
@@ -79,8 +79,8 @@ public record PolicyRule(
             return Optional.of((mechanism == null ? "no mechanism" : Ckm.name(mechanism)) + " is not among "
                     + String.join(", ", mechanisms));
         }
-        if (!accounts.isEmpty() && Collections.disjoint(accounts, List.of(account.split(" ", -1)))) {
-            return Optional.of(account + " is not among " + String.join(", ", accounts));
+        if (!accounts.isEmpty() && !requester.isAmong(accounts)) {
+            return Optional.of(requester + " is not among " + String.join(", ", accounts));
         }
         if (!times.isEmpty() && times.stream().noneMatch(window -> window.contains(now))) {
             return Optional.of("it is not allowed at this time");

@@ -16,6 +16,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.audit.cbor.FieldChange;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Voter;
 import org.ferrohsm.core.governance.people.Approver;
@@ -36,7 +37,15 @@ class BoundVotesTest {
     private final Request request = new Request(
             new UUID(1, 2),
             HASH,
-            new Subject(new UUID(3, 4), GovernedOperation.SIGN, new UUID(5, 6), 7L, 8L, HASH, HASH, "uid:1000"),
+            new Subject(
+                    new UUID(3, 4),
+                    GovernedOperation.SIGN,
+                    new UUID(5, 6),
+                    7L,
+                    8L,
+                    HASH,
+                    HASH,
+                    RequesterId.parse("uid:1000")),
             "signing",
             "release",
             "what it is",

@@ -19,6 +19,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Voter;
@@ -62,7 +63,14 @@ class QuorumSequencesTest {
 
     private static Request request(int number) {
         Subject subject = new Subject(
-                new UUID(0, 1), GovernedOperation.SIGN, new UUID(0, 2), 1L, 4L, null, new byte[32], ACCOUNT);
+                new UUID(0, 1),
+                GovernedOperation.SIGN,
+                new UUID(0, 2),
+                1L,
+                4L,
+                null,
+                new byte[32],
+                RequesterId.parse(ACCOUNT));
         byte[] nonce = new byte[32];
         nonce[0] = (byte) number;
         return new Request(

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.Signals;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.sandbox.Outcome;
@@ -92,7 +93,8 @@ class SandboxTest {
 
     @Test
     void facts_are_canonical_json() {
-        CallFacts facts = new CallFacts("sign", "CKM_EDDSA", "a\"\\\n\037é/", Set.of("b", "a"), "uid:1 ann");
+        CallFacts facts =
+                new CallFacts("sign", "CKM_EDDSA", "a\"\\\n\037é/", Set.of("b", "a"), RequesterId.parse("uid:1 ann"));
         assertEquals(
                 "{\"data-sha256\":\"e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855\","
                         + "\"label\":\"a\\\"\\\\\\n\\u001fé/\",\"mechanism\":\"CKM_EDDSA\",\"operation\":\"sign\","

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
 import org.junit.jupiter.api.Test;
@@ -35,7 +36,8 @@ class PolicyDecisionTest {
     }
 
     private static Decision sign(PolicyDocument policy, KeyFacts key, String account, Instant now) {
-        return policy.decide(List.of(Ask.called(GovernedOperation.SIGN, key)), Ckm.CKM_ECDSA, account, now);
+        return policy.decide(
+                List.of(Ask.called(GovernedOperation.SIGN, key)), Ckm.CKM_ECDSA, RequesterId.parse(account), now);
     }
 
     private static Decision sign(PolicyDocument policy) {

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Corpus;
 import org.ferrohsm.core.fault.Fault;
@@ -46,8 +47,9 @@ class PolicyFuzzTest {
         }
         assertEquals(List.of(), PolicyDifference.between(Optional.of(policy), policy));
         for (GovernedOperation operation : GovernedOperation.values()) {
-            assertNotNull(policy.decide(List.of(Ask.called(operation, KEY)), null, "uid:1", Instant.EPOCH)
-                    .reason());
+            assertNotNull(
+                    policy.decide(List.of(Ask.called(operation, KEY)), null, RequesterId.parse("uid:1"), Instant.EPOCH)
+                            .reason());
         }
         if (!policy.administersEverything()) {
             upgrade(input, policy);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
@@ -76,7 +77,7 @@ class RuleModuleTest {
                 Ask.called(GovernedOperation.DECRYPT, key), new Ask(GovernedOperation.UNWRAP, key, Ask.Why.GIVEN));
         Function<String, Decision> under =
                 operations -> policy("'operations': [" + operations + "], 'module': {'sha256': 'DIGEST'}")
-                        .decide(asks, null, "uid:1", java.time.Instant.EPOCH);
+                        .decide(asks, null, RequesterId.parse("uid:1"), java.time.Instant.EPOCH);
         assertInstanceOf(Decision.AsksModules.class, under.apply("'decrypt', 'unwrap'"));
         assertInstanceOf(Decision.Deny.class, under.apply("'unwrap'"));
     }
@@ -89,7 +90,7 @@ class RuleModuleTest {
                 .decide(
                         List.of(Ask.called(GovernedOperation.EXPORT, key), new Ask(GovernedOperation.SIGN, key, why)),
                         null,
-                        "uid:1",
+                        RequesterId.parse("uid:1"),
                         java.time.Instant.EPOCH);
         assertInstanceOf(Decision.Allow.class, leaving.apply(Ask.Why.SPLIT));
         assertInstanceOf(Decision.Deny.class, leaving.apply(Ask.Why.LEAVES));

@@ -1,0 +1,222 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop.walk.held;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.ferrohsm.interop.walk.held.KeyServer.named;
+import static org.ferrohsm.interop.walk.held.KeyServer.refused;
+import static org.ferrohsm.interop.walk.held.KeyServer.value;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.UUID;
+import org.ferrohsm.core.fault.Fault;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the token predicts about a fetch is what happens, also under a rule that names the client's owner. */
+@Tag("one-jdk")
+class FetchRuleForOwnerTest {
+    private static final String LOSS = "the client db can then no longer fetch its keys db/*";
+    private static final String GAIN = "the client db can then fetch its keys db/*";
+    private static final String ADMINISTRATION = "'administration': {'approvals': [{'group': 'all', 'count': 1}]}, ";
+
+    @TempDir
+    Path folder;
+
+    private KeyServer server;
+
+    @BeforeEach
+    void start() {
+        server = new KeyServer(folder);
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    private static String fetchFor(String owner) {
+        return "'default': 'allow', 'rules': [{'name': 'db', 'keys': {'labels': ['db/*']}, 'operations': ['fetch'], "
+                + "'accounts': ['owner:" + owner + "']}]";
+    }
+
+    private Path write(String name, String json) {
+        return server.node.write(name, json.replace('\'', '"').getBytes(UTF_8));
+    }
+
+    private Path nextPolicy(int format, String fields) {
+        return write("next.json", "{'ferrohsm-policy': " + format + ", 'version': 2, " + ADMINISTRATION + fields + "}");
+    }
+
+    private String replaceOwners(String options) {
+        return server.node
+                .asOfficer("client add db --replace " + options + " --allow {} --keys db/*", KeyServer.EVERY_RIGHT)
+                .text();
+    }
+
+    /** Applies a file that has the client with this owner, after {@code moreFields} of the token. */
+    private String apply(String moreFields, String owner) {
+        Path file = write(
+                "hsm.json",
+                "{'ferrohsm-apply': 1, 'tokens': {'acme': {" + moreFields
+                        + "'people': {'ann': {'groups': ['all'], 'keys': {'ann': 'ann.pub'}}}, "
+                        + "'clients': {'db': {'owners': ['" + owner + "'], 'keys': ['db/*'], 'allow': ['"
+                        + KeyServer.EVERY_RIGHT.replace(",", "', '") + "']}}}}}");
+        String said = server.node.asOfficer("apply {} --pin env:PIN", file).text();
+        assertTrue(requests().contains("apply a change to"), said);
+        return said;
+    }
+
+    private String requests() {
+        return server.node.run("approval list --json").text();
+    }
+
+    private static void assertSays(String words, String text) {
+        assertTrue(text.contains(words), text);
+    }
+
+    private static void assertLacks(String words, String text) {
+        assertFalse(text.contains(words), text);
+    }
+
+    @Test
+    void a_client_of_that_owner_stores_renames_and_fetches_a_key() {
+        server.govern(fetchFor("dba"));
+
+        UUID key = server.register("fresh");
+        server.edit(key, named("master"));
+
+        assertArrayEquals(value(1), server.fetch(key));
+    }
+
+    @Test
+    void a_client_of_another_owner_is_refused_a_new_key_for_the_reason_that_its_fetch_gets() {
+        UUID old = server.register("old");
+        server.govern(fetchFor("ops"));
+        String reason = "client:db owner:dba is not among owner:ops";
+
+        refused(Fault.FUNCTION_REJECTED, reason, () -> server.fetch(old));
+        refused(Fault.FUNCTION_REJECTED, reason, () -> server.register("new"));
+        assertSays(reason, server.node.asUser("doctor --keys").text());
+    }
+
+    @Test
+    void the_doctor_finds_no_fault_with_a_key_that_the_client_can_fetch() {
+        server.register("master");
+        server.govern(fetchFor("dba"));
+
+        assertLacks("cannot fetch", server.node.asUser("doctor --keys").text());
+    }
+
+    @Test
+    void a_policy_that_admits_the_owner_takes_no_key() {
+        server.govern("'default': 'allow'");
+
+        String said = server.node
+                .asOfficer("policy apply {}", nextPolicy(1, fetchFor("dba")))
+                .text();
+
+        assertLacks("no longer", said + requests());
+        assertSays("put version 2 of the policy in force", requests());
+    }
+
+    @Test
+    void a_policy_that_stops_admitting_the_owner_is_announced() {
+        server.govern(fetchFor("dba"));
+
+        String said = server.node
+                .asOfficer("policy apply {}", nextPolicy(1, fetchFor("ops")))
+                .text();
+
+        assertSays("Warning: " + LOSS, said);
+        assertSays(LOSS, requests());
+    }
+
+    @Test
+    void a_tag_under_a_rule_for_the_owner_takes_no_key() {
+        server.register("master");
+        server.govern(fetchFor("dba").replace("'labels': ['db/*']", "'tags': ['kept']"));
+
+        server.node.asUser("key tag db/master --tags kept");
+
+        assertSays("db/master", requests());
+        assertLacks("cannot fetch", requests());
+    }
+
+    @Test
+    void a_client_cannot_put_a_known_value_under_a_name_that_its_owner_fetches_with_approval() {
+        UUID guarded = server.register("master");
+        server.govern("'default': 'allow'");
+        Path policy = nextPolicy(
+                2, fetchFor("dba").replace("'accounts'", "'approvals': [{'group': 'all', 'count': 1}], 'accounts'"));
+        server.approved(() -> server.node.asOfficer("policy apply {}", policy));
+        server.edit(guarded, named("aside"));
+        UUID known = server.register("known");
+
+        refused(Fault.FUNCTION_REJECTED, "protects the name", () -> server.register("master"));
+        refused(Fault.FUNCTION_REJECTED, "protects the name", () -> server.edit(known, named("master")));
+    }
+
+    @Test
+    void replacing_the_owner_that_the_rule_names_is_announced() {
+        server.govern(fetchFor("dba"));
+
+        assertSays("Warning: " + LOSS, replaceOwners("--owner ops"));
+        assertSays(LOSS, requests());
+    }
+
+    @Test
+    void approvers_learn_that_a_new_owner_lets_the_client_fetch() {
+        server.govern(fetchFor("ops"));
+
+        assertLacks("no longer", replaceOwners("--owner dba --owner ops"));
+        assertSays(GAIN, requests());
+    }
+
+    @Test
+    void an_owner_that_no_rule_names_changes_no_fetch() {
+        server.govern(fetchFor("dba"));
+
+        assertLacks("can then", replaceOwners("--owner dba --owner ops") + requests());
+        assertSays("change the client db", requests());
+    }
+
+    @Test
+    void a_file_that_replaces_the_owner_that_the_rule_names_is_announced() {
+        server.govern(fetchFor("dba"));
+
+        assertSays("Warning: " + LOSS, apply("", "ops"));
+        assertSays(LOSS, requests());
+    }
+
+    @Test
+    void approvers_learn_that_the_owner_in_a_file_lets_the_client_fetch() {
+        server.govern(fetchFor("ops"));
+
+        assertLacks("no longer", apply("", "ops"));
+        assertSays(GAIN, requests());
+    }
+
+    @Test
+    void a_file_whose_policy_takes_keys_from_an_unchanged_client_is_announced() {
+        server.govern(fetchFor("dba"));
+        nextPolicy(1, fetchFor("ops"));
+
+        assertSays("Warning: " + LOSS, apply("'policy': 'next.json', ", "dba"));
+        assertSays(LOSS, requests());
+    }
+
+    @Test
+    void a_file_that_replaces_the_owner_in_both_the_client_and_the_rule_changes_no_fetch() {
+        server.govern(fetchFor("dba"));
+        nextPolicy(1, fetchFor("ops"));
+
+        assertLacks("can then", apply("'policy': 'next.json', ", "ops") + requests());
+    }
+}
