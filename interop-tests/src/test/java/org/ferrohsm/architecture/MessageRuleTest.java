@@ -42,19 +42,22 @@ class MessageRuleTest {
             entry("Endpoint.redact", "hides passwords"),
             entry("UrlPasswords.hide", "hides passwords"),
             entry("Printable.escape", "escapes control characters"),
+            entry("PlainText.paragraph", "escapes control characters"),
+            entry("KmsPlugin.answer", "keeps to the characters of a gRPC header"),
             entry("ForeignText.onOneLine", "joins lines"),
             entry("ForeignText.withFullStop", "ends a sentence"));
 
-    /** These read our own text, because a released daemon or service sends nothing else. Those messages must keep their words. */
+    /** These read our own text, because the released protocols carry nothing else. Those messages must keep their words. */
     private static final Map<String, String> RELEASED = Map.ofEntries(
             entry("CredentialInfo.isExpiry", "a reason for an expired credential would change the HTTP problem"),
+            entry("InternalErrors.idIn", "the wire has no field for the id of an internal error"),
             entry("RemoteSigner.askByMu", "an HTTP problem names the refused mechanism only in its detail"),
             entry("TokenFile.aboutValues", "the wire has no field for the line that `apply` refuses"));
 
     /** These read our own text within one process. Add none. */
     private static final Map<String, String> OWN = Map.ofEntries(
-            entry("DebugLog.isOfStore", "a malformed message has no type"),
-            entry("PlaceSender.report", "some failures name their place already"),
+            entry("FailedSelfTests.note", "a failed self-test has no parts"),
+            entry("PlaceProblem.set", "some failures name their place already"),
             entry("Readback.check", "a refused line has no type"),
             entry("RegisteredProvider.reason", "a missing PIN has no type"));
 
@@ -90,6 +93,8 @@ class MessageRuleTest {
     @Test
     void a_message_is_followed_into_the_method_that_it_is_given_to() throws IOException {
         assertEquals(Set.of("Other.isAboutPin"), planted("Other.isAboutPin(e.getMessage());"));
+        assertEquals(
+                Set.of("Other.isAboutPin"), planted("Other other = new Other(); other.isAboutPin(e.getMessage());"));
     }
 
     @ParameterizedTest

@@ -25,8 +25,10 @@ import com.sun.source.util.TreeScanner;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -35,8 +37,8 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * Finds the methods that match or edit an exception's message. It follows a message through variables, through lambdas, and into and
- * out of static methods and those of the same class. It reads names and no types, so it loses a message that is stored in an object.
+ * Finds the methods that match or edit an exception's message. It follows a message through variables and lambdas, and into and out of
+ * methods. It only parses the sources, so it loses a message that is stored in an object or passed through an interface.
  */
 final class MessageUses extends TreeScanner<Void, Void> {
     private static final Set<String> SOURCES = Set.of("getMessage", "getLocalizedMessage", "getOriginalMessage");
@@ -50,6 +52,9 @@ final class MessageUses extends TreeScanner<Void, Void> {
 
     /** What has a message: variables, {@code Class.method#0} for a parameter, and {@code Class.method()} for a result. */
     private final Set<String> messages = new HashSet<>();
+
+    /** The declared type of each variable, by its class and name. */
+    private final Map<String, String> types = new HashMap<>();
 
     private final SortedSet<String> found = new TreeSet<>();
     private String type = "";
@@ -101,6 +106,9 @@ final class MessageUses extends TreeScanner<Void, Void> {
 
     @Override
     public Void visitVariable(VariableTree tree, Void unused) {
+        if (tree.getType() != null) {
+            types.put(type + " " + tree.getName(), tree.getType().toString());
+        }
         note(variable(tree.getName()), tree.getInitializer());
         return super.visitVariable(tree, unused);
     }
@@ -198,8 +206,10 @@ final class MessageUses extends TreeScanner<Void, Void> {
 
     private String target(MethodInvocationTree call) {
         Tree receiver = receiver(call);
-        return (receiver == null ? type : receiver instanceof IdentifierTree ? receiver.toString() : "?") + "."
-                + name(call);
+        String owner = receiver instanceof IdentifierTree
+                ? types.getOrDefault(type + " " + receiver, receiver.toString())
+                : "?";
+        return (receiver == null ? type : owner) + "." + name(call);
     }
 
     private static String name(MethodInvocationTree call) {
