@@ -113,7 +113,8 @@ static void add_options(const char *root, bool is_daemon, bool own_java)
         add_option("-D%s=%s\\lib\\native", native[i], root);
     }
     static const char *const fixed[] = {"-Xlog:disable", "-XX:-UsePerfData", "-XX:+DisableAttachMechanism", "-XX:-CreateCoredumpOnCrash",
-        "--enable-native-access=ALL-UNNAMED", "-Dfile.encoding=UTF-8", "-Djdk.console=java.base", "-Dslf4j.provider=org.slf4j.nop.NOPServiceProvider",
+        "-XX:-OmitStackTraceInFastThrow", "--enable-native-access=ALL-UNNAMED",
+        "-Dfile.encoding=UTF-8", "-Djdk.console=java.base", "-Dslf4j.provider=org.slf4j.nop.NOPServiceProvider",
         "-Dslf4j.internal.verbosity=WARN", "-Dpicocli.disable.closures=true", "-Dpicocli.converters.excludes=java.sql.*"};
     for (size_t i = 0; i < ARRAYSIZE(fixed); i++) {
         add_option("%s", fixed[i]);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.access;
 
+import org.ferrohsm.core.token.UncheckedStore;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -21,7 +22,6 @@ import org.ferrohsm.core.admin.ServiceOperations.LogStatus;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.maintenance.StoredLog;
-import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.crypto.engine.RunningCall;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.StoreReader;
@@ -66,7 +66,7 @@ public record LogViews(StoredLog log, UUID id, Checkpoints checkpoints, Anchorin
         if (!all) {
             caller.require(Right.AUDIT);
         }
-        if (!all && new Transactions(log.store()).read(StoreReader::tokens).size() > 1) {
+        if (!all && new UncheckedStore(log.store()).read(StoreReader::tokens).size() > 1) {
             throw shared(caller);
         }
         if (from != 0 && from < log.first()) {
@@ -107,7 +107,7 @@ public record LogViews(StoredLog log, UUID id, Checkpoints checkpoints, Anchorin
     }
 
     private Optional<AuditRow> row(long seq) {
-        return new Transactions(log.store())
+        return new UncheckedStore(log.store())
                 .read(tx -> tx.audit(seq, 1)).stream()
                         .filter(row -> row.seq() == seq)
                         .findFirst();

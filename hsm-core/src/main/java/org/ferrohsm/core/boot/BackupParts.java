@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
+import org.ferrohsm.core.token.UncheckedStore;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -18,7 +19,6 @@ import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.seal.EarlierRoots;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.core.token.UnsavedKeys;
 
 /** Wires the continuous backups of a store. It has to be made before anything is written. */
@@ -43,7 +43,7 @@ final class BackupParts {
             AuditParts auditing, SenderParts.Snapshots snapshots, Clock clock, LongSupplier nanos) {
         return new ContinuousBackups(
                 new SenderParts(
-                        new Transactions(store),
+                        new UncheckedStore(store),
                         store::keys,
                         notes,
                         auditing.log(),

@@ -51,7 +51,6 @@ import org.ferrohsm.core.keyring.TransitKeys;
 import org.ferrohsm.core.keyring.VersionReceipts;
 import org.ferrohsm.core.keyring.VersionedKeys;
 import org.ferrohsm.core.maintenance.RecoveryService;
-import org.ferrohsm.core.maintenance.StoredLog;
 import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.core.overview.Deadlines;
 import org.ferrohsm.core.revocation.AuthorityDirectory;
@@ -188,7 +187,7 @@ public record ClientServices(
                 new JwtSigner(issuers, directory, issuerKeys, random, clock),
                 new JwtVerifier(directory, issuerKeys, runtime.auditLog(), engines, clock),
                 new LogViews(
-                        new StoredLog(runtime.store(), null, runtime.config().auditKeyFolder()),
+                        runtime.storedLog(),
                         runtime.auditLog().id(),
                         runtime.checkpoints(),
                         runtime.anchoring()),

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
+import org.ferrohsm.core.maintenance.StoredLog;
+import org.ferrohsm.core.token.UncheckedStore;
 import java.time.Clock;
 import java.util.List;
 import java.util.Set;
@@ -80,7 +82,7 @@ public final class HsmRuntime implements AutoCloseable {
         this.computing = computing;
         parts = new ServiceParts(config, computing, store, clock, nanos, policies);
         clientServices = new LazyClientServices(() -> parts.clientServices(this));
-        protection = new ProtectionParts(this, parts.lifecycle.named(), store, clock);
+        protection = new ProtectionParts(this, parts.lifecycle.named(), clock);
         parts.continuous.start();
         worker = parts.auditing.startWorker(config.failures());
     }
@@ -176,8 +178,13 @@ public final class HsmRuntime implements AutoCloseable {
     }
 
     /** The store without the checks that the services make. */
-    public TokenStore store() {
-        return store;
+    public UncheckedStore store() {
+        return new UncheckedStore(store);
+    }
+
+    /** The audit log as the store has it. It compares no token with the log. */
+    public StoredLog storedLog() {
+        return new StoredLog(store, null, config.auditKeyFolder());
     }
 
     public Revisions revisions() {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
+import org.ferrohsm.core.token.UncheckedStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -24,7 +25,6 @@ import org.ferrohsm.core.seal.SealType;
 import org.ferrohsm.core.seal.provider.SealProviders;
 import org.ferrohsm.core.seal.provider.Unsealer;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.store.api.TokenStore;
 
@@ -36,7 +36,7 @@ public record HsmSeals(HsmConfig config) {
             return Optional.empty();
         }
         try (TokenStore store = config.openStore()) {
-            return new Transactions(store).read(RootKey::find).map(entry -> RootEntry.parse(entry, store.location()));
+            return new UncheckedStore(store).read(RootKey::find).map(entry -> RootEntry.parse(entry, store.location()));
         }
     }
 
@@ -89,7 +89,7 @@ public record HsmSeals(HsmConfig config) {
 
     private UUID write(RootEntry entry, AuditEvent event, AuditSettings settings) {
         try (TokenStore store = config.openStore()) {
-            return new Transactions(store).write(tx -> {
+            return new UncheckedStore(store).write(tx -> {
                 if (!entry.replace(tx, null)) {
                     throw alreadyExists();
                 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
+import org.ferrohsm.core.token.UncheckedStore;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -29,7 +30,6 @@ import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootKeys;
 import org.ferrohsm.core.seal.provider.SealProviders;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
-import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.core.webhook.Webhooks;
 import org.ferrohsm.store.api.StoreReader;
 
@@ -86,9 +86,7 @@ record MaintenanceParts(
                         store,
                         new Webhooks(
                                 new Registry(governance, tokens.directory),
-                                tokens.directory,
-                                store,
-                                auditing.entries(),
+                                tokens.directory, new UncheckedStore(store), auditing.entries(),
                                 auditing.events(),
                                 clock,
                                 config.isTrial())),
@@ -112,7 +110,7 @@ record MaintenanceParts(
     }
 
     private static Optional<Long> unsentSince(LayeredStore store, Webhooks webhooks) {
-        return new Transactions(store)
+        return new UncheckedStore(store)
                 .read(StoreReader::tokens).stream()
                         .flatMap(token -> webhooks.list(token.id()).stream())
                         .flatMap(webhook -> webhook.waitingSince().stream())

@@ -13,16 +13,13 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ferrohsm.core.maintenance.StoredLog;
 import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.core.protection.Deployment;
 import org.ferrohsm.core.protection.Protection;
 import org.ferrohsm.core.seal.SealType;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Caller;
-import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.platform.Accounts;
-import org.ferrohsm.store.api.TokenStore;
 import org.jspecify.annotations.Nullable;
 
 /** What the verdict on protected keys learns from an open store, its configuration and the process that serves it. */
@@ -38,10 +35,10 @@ final class ProtectionParts implements Protection.Sources {
     /** Null unless this is the machine's daemon. A reload changes the settings. */
     private volatile @Nullable Supplier<DaemonSettings> daemon;
 
-    ProtectionParts(HsmRuntime runtime, NamedKeys named, TokenStore store, Clock clock) {
+    ProtectionParts(HsmRuntime runtime, NamedKeys named,  Clock clock) {
         this.runtime = runtime;
         this.clock = clock;
-        protection = new Protection(named, new Transactions(store), this);
+        protection = new Protection(named, runtime.store(), this);
     }
 
     Protection protection() {
@@ -55,7 +52,7 @@ final class ProtectionParts implements Protection.Sources {
     @Override
     public Optional<Protection.TokenFacts> token(long slot, UUID token) {
         return runtime.governance().activePolicy(token).map(active -> {
-            new Transactions(runtime.store()).read(tx -> {
+            runtime.store().read(tx -> {
                 runtime.anchoring().requireRunning(tx);
                 return runtime.stateRoot().current(tx, token);
             });
@@ -94,7 +91,7 @@ final class ProtectionParts implements Protection.Sources {
                                 runtime.seals().secretFiles(type -> type == SealType.FILE).stream())
                         .toList(),
                 runtime.seals().secretFiles(type -> type != SealType.FILE),
-                new StoredLog(runtime.store(), null, config.auditKeyFolder()).keyFile(),
+                runtime.storedLog().keyFile(),
                 anchors,
                 clock.instant());
     }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
+import org.ferrohsm.core.token.UncheckedStore;
 import java.io.OutputStream;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -134,10 +135,9 @@ final class ServiceParts {
         leases = auditing.leases();
         time = new GovernanceTime(clock, nanos, Host.boot());
         Ledger ledger = new Ledger(root, audit, time, random);
-        TokenParts tokens =
-                new TokenParts(config, store, root, audit, ledger, new ContinuousPlaces(continuous), clock, random);
+        UncheckedStore unchecked = new UncheckedStore(store); TokenParts tokens = new TokenParts(config, unchecked, root, audit, ledger, new ContinuousPlaces(continuous), clock, random);
         transactions = tokens.transactions;
-        Transactions unchecked = new Transactions(store);
+        
         coverage = tokens.coverage;
         directory = tokens.directory;
         KeyStates keyStates = tokens.keyStates;

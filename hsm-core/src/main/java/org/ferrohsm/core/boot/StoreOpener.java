@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
+import org.ferrohsm.core.token.UncheckedStore;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Optional;
@@ -29,7 +30,7 @@ final class StoreOpener {
     private StoreOpener() {}
 
     static Optional<String> refusal(TokenStore store) {
-        return new Transactions(store)
+        return new UncheckedStore(store)
                 .read(tx -> StoreCopy.movedTo(tx)
                         .map(successor ->
                                 "the store " + store.location() + " was retired when it was copied to " + successor
@@ -76,7 +77,7 @@ final class StoreOpener {
                 .detail("seal", seal)
                 .build();
         try {
-            new Transactions(opened.store()).write(tx -> opened.auditLog().append(tx, event));
+            opened.store().write(tx -> opened.auditLog().append(tx, event));
         } catch (HsmException e) {
             opened.close();
             throw e;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
+import org.ferrohsm.core.token.UncheckedStore;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -33,7 +34,6 @@ import org.ferrohsm.core.token.TokenAdmin;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.mechanism.MechanismTable;
-import org.ferrohsm.store.api.TokenStore;
 
 /** What reads and writes the tokens of an open store, below the services. */
 final class TokenParts {
@@ -52,7 +52,7 @@ final class TokenParts {
 
     TokenParts(
             HsmConfig config,
-            TokenStore unchecked,
+            UncheckedStore unchecked,
             RootKey root,
             AuditLog audit,
             Ledger ledger,
@@ -62,20 +62,19 @@ final class TokenParts {
         this.root = root;
         stateRoot = new StateRoot(root, random);
         coverage = new Coverage(ledger, root, random);
-        TokenStore store = new CheckedStore(unchecked, coverage);
-        transactions = new Transactions(store);
+        transactions = Transactions.of(new CheckedStore(unchecked.raw(), coverage));
         sealer = new ObjectSealer(random);
-        directory = new Slots(transactions, new Transactions(unchecked), root, random);
+        directory = new Slots(transactions, unchecked, root, random);
         KeyBindings bindings = new KeyBindings(root, random);
         keyStates = new KeyStates(transactions, bindings, random);
         saving = new KeySaving(
-                new Transactions(unchecked),
+                unchecked,
                 places,
                 Duration.ofSeconds(config.values().number(ConfigKey.BACKUP_WAIT)),
                 clock);
         writer = new ObjectWriter(transactions, directory, sealer, stateRoot, bindings, audit, saving, Quota.NONE);
         rows = new LastRows(transactions, directory, stateRoot, ledger.tail());
-        PinGuard pins = new PinGuard(store, root, new PinKdf(root, config.pinCost(), random), config.pinTries(), clock);
+        PinGuard pins = new PinGuard(transactions, root, new PinKdf(root, config.pinCost(), random), config.pinTries(), clock);
         admin = new TokenAdmin(transactions, directory, pins, stateRoot, audit, random, config.isDropIn());
     }
 

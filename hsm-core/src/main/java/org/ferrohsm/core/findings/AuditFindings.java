@@ -73,6 +73,6 @@ final class AuditFindings {
     }
 
     private static StoredLog log(HsmRuntime runtime) {
-        return new StoredLog(runtime.store(), null, runtime.config().auditKeyFolder());
+        return runtime.storedLog();
     }
 }

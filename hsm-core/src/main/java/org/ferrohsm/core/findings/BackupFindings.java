@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.findings;
 
+import org.ferrohsm.core.token.UncheckedStore;
 import java.time.Duration;
 import java.util.Optional;
 import org.ferrohsm.core.admin.FindingOperations.Level;
@@ -11,7 +12,6 @@ import org.ferrohsm.core.findings.Observation.Detail;
 import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.token.BackupHistory;
 import org.ferrohsm.core.token.TokenDescription;
-import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.StoreReader;
 
 /** The last backup, the keys that are in none, and the places of {@code backup.to}. */
@@ -50,7 +50,7 @@ final class BackupFindings {
 
     /** A place that works has every change, however long ago it got a whole copy. */
     private static void last(Examination examination, Unsaved unsaved) {
-        Transactions store = new Transactions(examination.runtime().store());
+        UncheckedStore store = examination.runtime().store();
         Optional<Long> last = store.read(BackupHistory::newest);
         boolean isSaved =
                 unsaved.places().stream().anyMatch(place -> place.problem().isEmpty());

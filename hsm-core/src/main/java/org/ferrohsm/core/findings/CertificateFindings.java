@@ -22,7 +22,6 @@ import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.OpenPgpExpiries;
 import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.TokenDescription;
-import org.ferrohsm.core.token.Transactions;
 
 /** The deadlines of what a token has for verifiers: certificates, OpenPGP certificates and revocation lists. */
 final class CertificateFindings {
@@ -34,7 +33,7 @@ final class CertificateFindings {
 
     static void stored(Examination examination, TokenDescription token) {
         HsmRuntime runtime = examination.runtime();
-        byte[] stamp = new Transactions(runtime.store()).read(tx -> StateRoot.stamp(tx, token.id()));
+        byte[] stamp = runtime.store().read(tx -> StateRoot.stamp(tx, token.id()));
         // What only a login shows is not kept for other readers.
         CertificateSurvey.Result result = examination
                 .user()
@@ -90,7 +89,7 @@ final class CertificateFindings {
 
     static void openPgp(Examination examination, TokenDescription token) {
         for (OpenPgpExpiry expiry :
-                new Transactions(examination.runtime().store()).read(tx -> OpenPgpExpiries.watched(tx, token.id()))) {
+                examination.runtime().store().read(tx -> OpenPgpExpiries.watched(tx, token.id()))) {
             Deadline deadline = new Deadline(expiry.expires() * 1000, examination.now(), OpenPgpExpiry.NOTICE);
             deadline.report(
                             examination,

@@ -67,7 +67,7 @@ public final class SpaceFindings {
             return false;
         }
         try {
-            return runtime.store().write(tx -> {
+            return runtime.store().raw().write(tx -> {
                 PROBE.put(tx, new byte[PROBE_BYTES]);
                 PROBE.remove(tx);
                 return false;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.maintenance;
 
+import org.ferrohsm.core.token.UncheckedStore;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -40,7 +41,6 @@ import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.token.BackupHistory;
 import org.ferrohsm.core.token.KeySaving;
 import org.ferrohsm.core.token.StateRoot;
-import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.platform.Durable;
 import org.ferrohsm.platform.PrivateFiles;
 import org.ferrohsm.store.api.AuditRow;
@@ -137,7 +137,7 @@ public final class BackupService {
         OutputStream out = Channels.newOutputStream(channel);
         record Snapshot(long lastRecord, BackupFile.Written written) {}
         Snapshot snapshot =
-                new Transactions(store).read(tx -> new Snapshot(tx.lastAudit().orElse(0), snapshot(tx, out, progress)));
+                new UncheckedStore(store).read(tx -> new Snapshot(tx.lastAudit().orElse(0), snapshot(tx, out, progress)));
         BackupFile.Written written = snapshot.written;
         long seq = enforcer.record(
                 requester,

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.maintenance;
 
+import org.ferrohsm.core.token.UncheckedStore;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,7 @@ public final class RootRotation {
     }
 
     public SealOperations.RootStatus status() {
-        return new Transactions(changes.store()).read(tx -> Reencryption.status(tx, changes.keys()));
+        return new UncheckedStore(changes.store()).read(tx -> Reencryption.status(tx, changes.keys()));
     }
 
     /** See {@link SealOperations#rotateRoot}. */

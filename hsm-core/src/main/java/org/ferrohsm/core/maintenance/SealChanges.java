@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.maintenance;
 
+import org.ferrohsm.core.token.UncheckedStore;
 import java.util.List;
 import java.util.function.Function;
 import org.ferrohsm.audit.log.AuditLog;
@@ -14,13 +15,12 @@ import org.ferrohsm.core.seal.RootKeys;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.session.Application;
-import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.StoreWriter;
 
 /** Replaces the store's root entry, with the approvals and the audit record in the same transaction. */
 record SealChanges(LayeredStore store, Function<String, StorePolicyEnforcer> consentTo, AuditLog audit) {
     RootKeys keys() {
-        return new Transactions(store).read(tx -> store.keys());
+        return new UncheckedStore(store).read(tx -> store.keys());
     }
 
     /** Officers can fetch a backup, so a seal of their own would give them the root key. */

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.maintenance;
 
+import org.ferrohsm.core.token.UncheckedStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -16,7 +17,6 @@ import org.ferrohsm.audit.log.VerificationKey;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.token.TokenStates;
-import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.TokenRow;
 import org.ferrohsm.store.api.TokenStore;
@@ -31,12 +31,12 @@ import org.jspecify.annotations.Nullable;
 public record StoredLog(TokenStore store, @Nullable TokenStates states, Path keyFolder) implements LogAccess {
     @Override
     public long first() {
-        return new Transactions(store).read(Segments::first);
+        return new UncheckedStore(store).read(Segments::first);
     }
 
     @Override
     public OptionalLong last() {
-        return new Transactions(store).read(StoreReader::lastAudit);
+        return new UncheckedStore(store).read(StoreReader::lastAudit);
     }
 
     @Override

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.protection;
 
+import org.ferrohsm.core.token.UncheckedStore;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +22,6 @@ import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Holder;
 import org.ferrohsm.core.token.StateRoot;
-import org.ferrohsm.core.token.Transactions;
 
 /** The verdict on the keys under a token's quorum. Every interface that shows one gets it from {@link #report}. */
 public final class Protection {
@@ -49,13 +49,13 @@ public final class Protection {
     }
 
     private final NamedKeys named;
-    private final Transactions store;
+    private final UncheckedStore store;
     private final Sources sources;
 
     /** The last survey of each token, which serves callers without a login for as long as it is current. */
     private final Map<UUID, KeySurvey> surveys = new ConcurrentHashMap<>();
 
-    public Protection(NamedKeys named, Transactions store, Sources sources) {
+    public Protection(NamedKeys named, UncheckedStore store, Sources sources) {
         this.named = named;
         this.store = store;
         this.sources = sources;

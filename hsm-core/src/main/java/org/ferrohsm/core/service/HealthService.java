@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.service;
 
+import org.ferrohsm.core.token.UncheckedStore;
 import java.util.ArrayList;
 import java.util.List;
 import org.ferrohsm.core.fault.HsmException;
@@ -10,7 +11,6 @@ import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.TokenDescription;
-import org.ferrohsm.core.token.Transactions;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that the store still has what was written to it. */
@@ -26,13 +26,13 @@ public final class HealthService {
     public record TokenHealth(
             long slot, String label, long objects, @Nullable String problem) {}
 
-    private final Transactions store;
+    private final UncheckedStore store;
     private final Slots slots;
     private final StateRoot stateRoot;
     private final Coverage coverage;
 
     /** {@code store} is the one that nothing checks. */
-    public HealthService(Transactions store, Slots slots, StateRoot stateRoot, Coverage coverage) {
+    public HealthService(UncheckedStore store, Slots slots, StateRoot stateRoot, Coverage coverage) {
         this.coverage = coverage;
         this.store = store;
         this.slots = slots;

@@ -42,7 +42,7 @@ public final class KeySaving {
     /** The private and secret keys that are in no backup. {@code named} are the newest of those that KMIP clients have made. */
     public record Count(long keys, Optional<Long> since, long ofClients, List<UnsavedNote> named) {}
 
-    private final Transactions store;
+    private final UncheckedStore store;
     private final Places places;
     private final Duration wait;
     private final Clock clock;
@@ -50,7 +50,7 @@ public final class KeySaving {
     /** The record that the last wait was for, if it was in vain. A place that hangs reports no failure of its own. */
     private final AtomicLong missed = new AtomicLong(NOTHING);
 
-    public KeySaving(Transactions store, Places places, Duration wait, Clock clock) {
+    public KeySaving(UncheckedStore store, Places places, Duration wait, Clock clock) {
         this.store = store;
         this.places = places;
         this.wait = wait;

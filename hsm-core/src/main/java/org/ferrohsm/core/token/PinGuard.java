@@ -40,6 +40,7 @@ public final class PinGuard {
 
     private static final String OFFICERS_REMEDY = ". If it is forgotten, see `ferrohsm token reset-so-pin`";
 
+    /** The checked store with its own exceptions, so that its failure is never recorded as a refused PIN. */
     private final TokenStore store;
     private final RootKey root;
     private final PinKdf kdf;
@@ -61,11 +62,11 @@ public final class PinGuard {
     public record NewPin(UUID token, Holder holder, byte[] wrapped) {}
 
     /** Locks PINs after {@code limit} wrong tries in a row. */
-    public PinGuard(TokenStore store, RootKey root, PinKdf kdf, int limit, Clock clock) {
+    public PinGuard(Transactions checked, RootKey root, PinKdf kdf, int limit, Clock clock) {
         if (limit < 1) {
             throw Fault.ARGUMENTS_BAD.because("a PIN needs at least 1 try, not " + limit);
         }
-        this.store = store;
+        this.store = checked.store;
         this.root = root;
         this.kdf = kdf;
         this.limit = limit;

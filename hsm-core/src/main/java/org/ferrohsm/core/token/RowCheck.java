@@ -14,7 +14,7 @@ import org.ferrohsm.store.api.ObjectRow;
  *
  * @param unchecked gives a row with wrong columns too, so that they can be repaired
  */
-public record RowCheck(Transactions unchecked, ObjectSealer sealer, StateRoot stateRoot) {
+public record RowCheck(UncheckedStore unchecked, ObjectSealer sealer, StateRoot stateRoot) {
     /** An object for the caller to close and, if its index columns are wrong, the row as it was written. */
     public record Checked(HsmObject object, Optional<ObjectRow> repaired) {}
 

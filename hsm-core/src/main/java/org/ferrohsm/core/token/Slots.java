@@ -66,7 +66,7 @@ public final class Slots {
     private final Transactions store;
 
     /** For the list of slots, which must not fail for all because the row of one token is gone. */
-    private final Transactions unchecked;
+    private final UncheckedStore unchecked;
 
     private final RootKey root;
     private final SecureRandom random;
@@ -76,7 +76,7 @@ public final class Slots {
     /** The last answer of {@link #token}: many programs open a session for each operation, always with the same token. */
     private volatile @Nullable Seen lastAsked;
 
-    public Slots(Transactions store, Transactions unchecked, RootKey root, SecureRandom random) {
+    public Slots(Transactions store, UncheckedStore unchecked, RootKey root, SecureRandom random) {
         this.store = store;
         this.unchecked = unchecked;
         this.root = root;

@@ -7,104 +7,23 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.store.api.ReserveUse;
 import org.ferrohsm.store.api.StoreException;
-import org.ferrohsm.store.api.StoreReader;
-import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenStore;
 
-/** The store's transactions, with its exceptions turned into the core's faults. */
-public final class Transactions {
-    private final TokenStore store;
+/**
+ * The store as the token model uses it: what it returns of a token has been compared with the audit log (ADR 79). An
+ * {@link UncheckedStore} cannot be passed in its place.
+ */
+public final class Transactions extends StoreCalls {
+    /** Marks the layer that makes those comparisons. */
+    public interface Checked extends TokenStore {}
 
-    public Transactions(TokenStore store) {
-        this.store = store;
+    Transactions(TokenStore store) {
+        super(store);
     }
 
-    /** See {@link TokenStore#revision()}. */
-    public long revision() {
-        try {
-            return store.revision();
-        } catch (StoreException e) {
-            throw fault(e);
-        }
-    }
-
-    /**
-     * Reads one snapshot.
-     *
-     * @throws HsmException DEVICE_ERROR
-     */
-    public <T> T read(Function<? super StoreReader, T> work) {
-        try {
-            return store.read(work);
-        } catch (StoreException e) {
-            throw fault(e);
-        }
-    }
-
-    /** See {@link TokenStore#recentRevision}. */
-    public long recentRevision() {
-        return store.recentRevision();
-    }
-
-    /** See {@link TokenStore#isKnownUnchanged}. */
-    boolean isKnownUnchanged(long from, long to, String entry) {
-        return store.isKnownUnchanged(from, to, entry);
-    }
-
-    /**
-     * See {@link TokenStore#lookup}.
-     *
-     * @throws HsmException DEVICE_ERROR
-     */
-    public <T> T lookup(Function<? super StoreReader, T> work) {
-        try {
-            return store.lookup(work);
-        } catch (StoreException e) {
-            throw fault(e);
-        }
-    }
-
-    /**
-     * Writes durably, all or nothing.
-     *
-     * @throws HsmException DEVICE_MEMORY if no space is left, else DEVICE_ERROR
-     */
-    public <T> T write(Function<? super StoreWriter, T> work) {
-        try {
-            return store.write(work);
-        } catch (StoreException e) {
-            throw fault(e);
-        }
-    }
-
-    /**
-     * See {@link TokenStore#shared}.
-     *
-     * @throws HsmException DEVICE_ERROR
-     */
-    public ByteBuffer shared(String name, int size) {
-        try {
-            return store.shared(name, size);
-        } catch (StoreException e) {
-            throw fault(e);
-        }
-    }
-
-    /** See {@link TokenStore#useReserve}. */
-    public void useReserve(ReserveUse use) {
-        store.useReserve(use);
-    }
-
-    /** Removes erased secrets from the store's files, and returns {@link TokenStore#remnants}. */
-    public Optional<String> flush() {
-        try {
-            store.discardOldRows();
-            return store.remnants();
-        } catch (StoreException e) {
-            throw fault(e);
-        }
+    public static Transactions of(Checked store) {
+        return new Transactions(store);
     }
 
     /** Whether a row was read and is not as it was written. A store that cannot be reached says nothing about its rows. */

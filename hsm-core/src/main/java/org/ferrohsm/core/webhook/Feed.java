@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.webhook;
 
+import org.ferrohsm.core.token.UncheckedStore;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +15,6 @@ import org.ferrohsm.core.admin.WebhookOperations.Notice;
 import org.ferrohsm.core.admin.WebhookOperations.Webhook;
 import org.ferrohsm.core.admin.WebhookOperations.WebhookStatus;
 import org.ferrohsm.core.text.Printable;
-import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.entry.EntryCodec;
 import org.ferrohsm.store.entry.EntryKind;
@@ -25,7 +25,7 @@ final class Feed {
     private static final int MAX_IN_SUMMARY = 200;
     private static final int MAX_COUNTED = 1000;
 
-    private final Transactions store;
+    private final UncheckedStore store;
     private final LogEntries entries;
     private final EventLog events;
     private final UUID token;
@@ -37,7 +37,7 @@ final class Feed {
 
     private record Quiet(long position, long end) {}
 
-    Feed(Transactions store, LogEntries entries, EventLog events, UUID token, WebhookRow row) {
+    Feed(UncheckedStore store, LogEntries entries, EventLog events, UUID token, WebhookRow row) {
         this.store = store;
         this.entries = entries;
         this.events = events;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.webhook;
 
+import org.ferrohsm.core.token.UncheckedStore;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -19,7 +20,6 @@ import org.ferrohsm.audit.log.LogEntries;
 import org.ferrohsm.core.admin.FindingOperations.Finding;
 import org.ferrohsm.core.admin.FindingOperations.FindingMessage;
 import org.ferrohsm.core.governance.approval.Digests;
-import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.entry.EntryKind;
 import org.ferrohsm.store.entry.StoreEntry;
@@ -44,7 +44,7 @@ final class FindingFeed {
      */
     private record State(long since, Map<String, Long> told, List<String> sending, long taken) {}
 
-    private final Transactions store;
+    private final UncheckedStore store;
     private final LogEntries entries;
     private final StoreEntry<State> entry;
     private final long since;
@@ -52,7 +52,7 @@ final class FindingFeed {
     /** Those of the last look. A finding must last from one look to the next, so that a short failure calls nobody. */
     private volatile Set<String> seen = Set.of();
 
-    FindingFeed(Transactions store, LogEntries entries, UUID token, WebhookRow row) {
+    FindingFeed(UncheckedStore store, LogEntries entries, UUID token, WebhookRow row) {
         this.store = store;
         this.entries = entries;
         this.entry = EntryKind.WEBHOOK_FINDINGS

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.webhook;
 
+import org.ferrohsm.core.token.UncheckedStore;
 import java.security.MessageDigest;
 import java.time.Clock;
 import java.util.List;
@@ -27,14 +28,12 @@ import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Role;
 import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.core.token.TokenDescription;
-import org.ferrohsm.core.token.Transactions;
-import org.ferrohsm.store.api.TokenStore;
 
 /** Adds and removes webhooks, and gives their messages to the holder of each one's credential. */
 public final class Webhooks {
     private final Registry registry;
     private final Slots slots;
-    private final Transactions store;
+    private final UncheckedStore store;
     private final LogEntries entries;
     private final EventLog events;
     private final Clock clock;
@@ -48,7 +47,7 @@ public final class Webhooks {
     public Webhooks(
             Registry registry,
             Slots slots,
-            TokenStore store,
+            UncheckedStore store,
             LogEntries entries,
             EventLog events,
             Clock clock,
@@ -56,7 +55,7 @@ public final class Webhooks {
         this.isTrial = isTrial;
         this.registry = registry;
         this.slots = slots;
-        this.store = new Transactions(store);
+        this.store = store;
         this.entries = entries;
         this.events = events;
         this.clock = clock;

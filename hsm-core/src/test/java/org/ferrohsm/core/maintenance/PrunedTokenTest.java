@@ -58,7 +58,7 @@ class PrunedTokenTest {
 
     private List<Damage> findings(Path... archives) {
         AuditService log =
-                new AuditService(hsm.store(), hsm.stateRoot(), hsm.config().auditKeyFolder());
+                new AuditService(hsm.store().raw(), hsm.stateRoot(), hsm.config().auditKeyFolder());
         return AuditEvidence.NONE
                 .use(List.of(archives), inputs -> log.verifyStore(inputs, seq -> {}))
                 .findings()

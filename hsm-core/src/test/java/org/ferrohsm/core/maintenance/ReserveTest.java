@@ -91,7 +91,7 @@ class ReserveTest {
 
     /** Until not even a record fits. */
     private void fill(HsmFixture fixture, AuditEvent padding) throws IOException {
-        fixture.hsm.store().discardOldRows();
+        fixture.hsm.store().raw().discardOldRows();
         try (OutputStream out = Files.newOutputStream(Files.createTempFile(volume, "filling", ""))) {
             assertThrows(IOException.class, () -> {
                 for (int block = 0; block < 30_000; block++) {

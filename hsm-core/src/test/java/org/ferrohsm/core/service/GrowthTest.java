@@ -107,7 +107,7 @@ class GrowthTest {
                                     .asArchive("archive"));
             assertEquals(3, hsm.store().read(tx -> tx.audit(0, 100)).size());
             AuditService log =
-                    new AuditService(hsm.store(), hsm.stateRoot(), hsm.config().auditKeyFolder());
+                    new AuditService(hsm.store().raw(), hsm.stateRoot(), hsm.config().auditKeyFolder());
             VerifyReport whole = AuditEvidence.NONE.use(archive, inputs -> log.verifyStore(inputs, seq -> {}));
             assertEquals(List.of(), whole.findings());
             assertTrue(whole.covered() - whole.first() > RECORDS);

@@ -112,7 +112,7 @@ final class GuessingChild implements AutoCloseable {
                 });
                 PinKdf kdf = new PinKdf(sealed.root, PinCost.FLOOR, sealed.random);
                 unlock(
-                        new PinGuard(pausing, sealed.root, kdf, LIMIT, Clock.systemUTC()),
+                        new PinGuard(new Transactions(pausing), sealed.root, kdf, LIMIT, Clock.systemUTC()),
                         order.substring("reserve ".length()));
             }
         }

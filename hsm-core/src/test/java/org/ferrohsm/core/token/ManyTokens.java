@@ -17,8 +17,8 @@ public final class ManyTokens {
     public static void add(HsmRuntime hsm, int count) {
         SecureRandom random = hsm.engines().random();
         try (RootKey root =
-                RootKey.open(hsm.store(), new SealKeyFile(hsm.config().sealKeyFile()), random)) {
-            Slots slots = new Slots(new Transactions(hsm.store()), new Transactions(hsm.store()), root, random);
+                RootKey.open(hsm.store().raw(), new SealKeyFile(hsm.config().sealKeyFile()), random)) {
+            Slots slots = new Slots(new Transactions(hsm.store().raw()), hsm.store(), root, random);
             long free = slots.contents().lastKey();
             hsm.store().write(tx -> {
                 for (int i = 0; i < count; i++) {

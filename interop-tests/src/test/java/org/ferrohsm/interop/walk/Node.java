@@ -136,7 +136,7 @@ public final class Node implements AutoCloseable {
             return unopened.newInstance(config(), (Consumer<String>) line -> {}, (LongSupplier) System::nanoTime);
         });
         HsmRuntime runtime = HsmRuntime.open(config(), clock, nanos);
-        replace(StoreLayer.class, runtime.store(), "raw", raw -> between.apply((TokenStore) raw));
+        replace(StoreLayer.class, runtime.store().raw(), "raw", raw -> between.apply((TokenStore) raw));
         replace(HsmHost.class, host, "runtime", none -> runtime);
         serve(host);
     }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.rest.kmip;
 
+import org.ferrohsm.rest.http.InternalErrors;
 import java.net.Socket;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
@@ -168,7 +169,7 @@ public final class KmipServer implements TlsListener.Protocol {
                 + " failed: " + failure.getMessage() + ". If the key is lost, see `ferrohsm key recover`");
     }
 
-    private KmipException translate(RuntimeException failure) {
+    private KmipException translate(RuntimeException thrown) { RuntimeException failure = InternalErrors.withId(thrown);
         Problem problem = health.explain(Problem.of(failure));
         log.refused(failure);
         metrics.failed(problem);

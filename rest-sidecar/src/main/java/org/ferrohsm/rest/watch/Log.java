@@ -12,7 +12,6 @@ import java.util.function.LongSupplier;
 import org.ferrohsm.core.admin.ClientOperations.CredentialInfo;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.text.Printable;
-import org.ferrohsm.rest.http.Problem;
 
 /** The service's log. It has no line for each request, and never anything that only a caller has said. */
 public final class Log {
@@ -54,14 +53,13 @@ public final class Log {
         }
     }
 
-    /** Writes why a request failed. The message of an unexpected exception could quote the request, so only its frames are shown. */
+    /** Writes why a request failed. An unexpected exception must have passed {@code InternalErrors.withId}. */
     public void failed(UUID request, RuntimeException failure) {
-        String why = failure instanceof HsmException known
-                ? known.fault() + ": " + known.getMessage()
-                : failure.getClass().getName() + " "
-                        + Arrays.stream(failure.getStackTrace()).limit(12).toList();
-        if (!(failure instanceof Problem) && isNew(why, lastSaid, MAX_REMEMBERED)) {
-            write("request " + request + " failed: " + why);
+        if (failure instanceof HsmException known) {
+            String why = known.fault() + ": " + known.getMessage();
+            if (isNew(why, lastSaid, MAX_REMEMBERED)) {
+                write("request " + request + " failed: " + why);
+            }
         }
     }
 

@@ -26,7 +26,6 @@ import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.GovernanceOperations.Enrollment;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.token.BackupHistory;
-import org.ferrohsm.core.token.Transactions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -188,7 +187,7 @@ class OverviewTest extends OverviewSite {
                 findings(all).stream()
                         .filter(text -> text.contains("backed up"))
                         .toList());
-        new Transactions(site.runtime.store()).write(tx -> {
+        site.runtime.store().write(tx -> {
             BackupHistory.add(tx, UUID.randomUUID(), site.clock.millis());
             return true;
         });

@@ -90,7 +90,7 @@ record LocalAudit(LocalAdministration hsm) implements AuditOperations {
     private LogAccess log() {
         HsmRuntime runtime = hsm.asOfficer("read the audit log");
         return new StoredLog(
-                runtime.store(), runtime.tokenStates(), runtime.config().auditKeyFolder());
+                runtime.store().raw(), runtime.tokenStates(), runtime.config().auditKeyFolder());
     }
 
     @Override
@@ -165,7 +165,7 @@ record LocalAudit(LocalAdministration hsm) implements AuditOperations {
                         (about, change) -> hsm.runtime()
                                 .pruningApprovals()
                                 .record(Gate.requester(hsm.application()), about, change));
-        hsm.runtime().store().reclaimSpace();
+        hsm.runtime().store().raw().reclaimSpace();
     }
 
     @Override

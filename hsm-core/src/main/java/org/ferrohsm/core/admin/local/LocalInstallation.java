@@ -52,7 +52,7 @@ final class LocalInstallation {
     private static List<Fact> database(HsmRuntime runtime) {
         List<Fact> facts = new ArrayList<>();
         try {
-            runtime.store().status().forEach((name, value) -> facts.add(new Fact(name, text(value))));
+            runtime.store().raw().status().forEach((name, value) -> facts.add(new Fact(name, text(value))));
         } catch (StoreException e) {
             throw Transactions.fault(e);
         }

@@ -44,7 +44,6 @@ import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.change.RequestFile;
 import org.ferrohsm.core.maintenance.SealService;
 import org.ferrohsm.core.text.Trace;
-import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.crypto.engine.EngineChecks;
 import org.ferrohsm.crypto.engine.WebSignature;
 
@@ -52,7 +51,7 @@ import org.ferrohsm.crypto.engine.WebSignature;
 record LocalService(LocalAdministration hsm) implements OlderOperations.Service {
     @Override
     public void checkReady() {
-        new Transactions(hsm.runtime().store()).read(tx -> {
+        hsm.runtime().store().read(tx -> {
             hsm.runtime().anchoring().requireRunning(tx);
             return tx.lastAudit();
         });

@@ -15,7 +15,6 @@ import org.ferrohsm.core.config.IneffectiveSetting;
 import org.ferrohsm.core.findings.UnsavedViews;
 import org.ferrohsm.core.maintenance.StagedBackups;
 import org.ferrohsm.core.service.Gate;
-import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.crypto.engine.RunningCall;
 
 /** The store that this process has open. */
@@ -60,12 +59,12 @@ record LocalStore(LocalAdministration hsm) implements StoreOperations {
 
     @Override
     public Optional<String> remnants() {
-        return hsm.evenIfStopped().store().remnants();
+        return hsm.evenIfStopped().store().raw().remnants();
     }
 
     @Override
     public Optional<String> flush() {
-        return new Transactions(hsm.asOfficer("flush the store").store()).flush();
+        return hsm.asOfficer("flush the store").store().flush();
     }
 
     @Override

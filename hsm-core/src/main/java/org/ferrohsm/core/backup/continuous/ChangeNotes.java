@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.continuous;
 
+import org.ferrohsm.core.token.UncheckedStore;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,6 @@ import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.core.token.Identities;
-import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.StoreWriter;
 
 /**
@@ -72,7 +72,7 @@ public final class ChangeNotes implements LayeredStore.Interceptor {
     public static ChangeNotes attach(LayeredStore store, boolean sends, SecureRandom random) {
         ChangeNotes notes = new ChangeNotes(new StateEntries(store.innerKey()), sends, random);
         if (sends
-                || !new Transactions(store)
+                || !new UncheckedStore(store)
                         .read(tx -> PlaceNames.load(notes.entries, tx))
                         .isEmpty()) {
             store.intercept(notes);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.continuous;
 
+import org.ferrohsm.core.token.UncheckedStore;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -17,7 +18,6 @@ import org.ferrohsm.core.backup.BackupFile;
 import org.ferrohsm.core.backup.Progress;
 import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.core.seal.RootKeys;
-import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
@@ -31,7 +31,7 @@ import org.ferrohsm.store.api.StoreWriter;
  * @param nanos the monotonic time
  */
 public record SenderParts(
-        Transactions store,
+        UncheckedStore store,
         Supplier<RootKeys> keys,
         ChangeNotes notes,
         AuditLog audit,

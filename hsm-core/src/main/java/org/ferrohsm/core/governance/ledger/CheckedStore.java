@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.governance.ledger;
 
+import org.ferrohsm.core.token.Transactions;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,10 +14,10 @@ import org.ferrohsm.store.api.TokenStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store as the token model sees it: what it says of a token has been compared with the log. Every service reads and writes through
- * it, so a new kind of entry needs no check of its own (ADR 79).
+ * The store as the token model sees it: what it says of a token has been compared with the log. Services read and write through
+ * it, by way of {@link Transactions}, so a new kind of entry needs no check of its own (ADR 79).
  */
-public final class CheckedStore extends StoreLayer {
+public final class CheckedStore extends StoreLayer implements Transactions.Checked {
     private record Remembered(long revision, Confirmed confirmed) {}
 
     final Coverage coverage;

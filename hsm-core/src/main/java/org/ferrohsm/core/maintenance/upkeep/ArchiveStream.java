@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.maintenance.upkeep;
 
+import java.util.concurrent.ExecutionException;
+import org.ferrohsm.audit.failure.UnexpectedFailure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -53,7 +55,7 @@ final class ArchiveStream extends InputStream {
     private int checked(int result) throws IOException {
         Throwable cause = failure;
         if (cause != null) {
-            throw new IOException("the audit log cannot be read: " + cause.getMessage(), cause);
+            throw new IOException("the audit log cannot be read: " + UnexpectedFailure.describe(cause), new ExecutionException(cause));
         }
         return result;
     }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.maintenance.upkeep;
 
+import org.ferrohsm.core.token.UncheckedStore;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -16,7 +17,6 @@ import org.ferrohsm.core.backup.continuous.ContinuousBackups;
 import org.ferrohsm.core.governance.EndedRequests;
 import org.ferrohsm.core.governance.StorePolicyEnforcer;
 import org.ferrohsm.core.maintenance.AuditService;
-import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.TokenStore;
 
 /**
@@ -50,7 +50,7 @@ public record UpkeepParts(
         long archiveRecords,
         Clock clock) {
 
-    Transactions transactions() {
-        return new Transactions(store);
+    UncheckedStore transactions() {
+        return new UncheckedStore(store);
     }
 }

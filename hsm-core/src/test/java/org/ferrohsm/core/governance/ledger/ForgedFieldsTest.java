@@ -53,7 +53,7 @@ class ForgedFieldsTest {
     @BeforeEach
     void approve_a_signature_with_a_counted_key() {
         governed = new GovernedToken(folder);
-        store = governed.fixture.hsm.store();
+        store = governed.fixture.hsm.store().raw();
         Session officer = governed.officer();
         governed.apply(
                 officer,
@@ -82,7 +82,7 @@ class ForgedFieldsTest {
 
     private static RootKey rootKey(GovernedToken of) {
         return RootKey.open(
-                of.fixture.hsm.store(), new SealKeyFile(of.fixture.hsm.config().sealKeyFile()), new SecureRandom());
+                of.fixture.hsm.store().raw(), new SealKeyFile(of.fixture.hsm.config().sealKeyFile()), new SecureRandom());
     }
 
     @AfterEach

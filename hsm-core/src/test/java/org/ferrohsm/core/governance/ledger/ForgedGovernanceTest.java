@@ -35,7 +35,7 @@ class ForgedGovernanceTest {
     @BeforeEach
     void approve_a_signature() {
         governed = new GovernedToken(folder);
-        store = governed.fixture.hsm.store();
+        store = governed.fixture.hsm.store().raw();
         session = governed.user();
         key = governed.key(session, "signing", "release");
         request = refused(() -> governed.sign(session, key, "data"));

@@ -38,7 +38,7 @@ class PutBackTest {
     @BeforeEach
     void open() {
         governed = new GovernedToken(folder, Map.of("store", "memory:"));
-        store = governed.fixture.hsm.store();
+        store = governed.fixture.hsm.store().raw();
         session = governed.user();
     }
 

@@ -1,0 +1,202 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.architecture;
+
+import org.ferrohsm.core.maintenance.upkeep.ArchiveCopies;
+import org.ferrohsm.core.maintenance.upkeep.Archiving;
+import org.ferrohsm.core.boot.AuditParts;
+import org.ferrohsm.core.maintenance.AuditService;
+import org.ferrohsm.core.findings.BackupFindings;
+import org.ferrohsm.core.boot.BackupParts;
+import org.ferrohsm.core.maintenance.BackupService;
+import org.ferrohsm.core.findings.CertificateFindings;
+import org.ferrohsm.core.backup.continuous.ChangeNotes;
+import org.ferrohsm.core.governance.ledger.CheckedReader;
+import org.ferrohsm.core.governance.ledger.CheckedStore;
+import org.ferrohsm.core.governance.ledger.CheckedWriter;
+import org.ferrohsm.core.boot.ClientServices;
+import org.ferrohsm.core.backup.continuous.ContinuousBackups;
+import org.ferrohsm.core.webhook.Feed;
+import org.ferrohsm.core.webhook.FindingFeed;
+import org.ferrohsm.core.backup.continuous.FullBackups;
+import org.ferrohsm.core.service.HealthService;
+import org.ferrohsm.core.boot.HsmAudit;
+import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.boot.HsmSalvage;
+import org.ferrohsm.core.boot.HsmSeals;
+import org.ferrohsm.core.backup.continuous.Increments;
+import org.ferrohsm.core.named.KeyRecovery;
+import org.ferrohsm.core.token.KeySaving;
+import org.ferrohsm.core.seal.rotation.LayeredStore;
+import org.ferrohsm.core.admin.local.LocalAudit;
+import org.ferrohsm.core.admin.local.LocalInstallation;
+import org.ferrohsm.core.admin.local.LocalService;
+import org.ferrohsm.core.admin.local.LocalStore;
+import org.ferrohsm.core.access.LogViews;
+import org.ferrohsm.core.named.LostKey;
+import org.ferrohsm.core.named.LostRows;
+import org.ferrohsm.core.boot.MaintenanceParts;
+import org.ferrohsm.core.boot.NewLog;
+import org.ferrohsm.core.token.PinGuard;
+import org.ferrohsm.core.backup.continuous.PlaceProblem;
+import org.ferrohsm.core.backup.continuous.PlaceRows;
+import org.ferrohsm.core.backup.continuous.PlaceSender;
+import org.ferrohsm.core.protection.Protection;
+import org.ferrohsm.core.boot.ProtectionParts;
+import org.ferrohsm.core.maintenance.RecoveryService;
+import org.ferrohsm.core.maintenance.RecoverySource;
+import org.ferrohsm.core.boot.RecoveryUpload;
+import org.ferrohsm.core.seal.rotation.Reencryption;
+import org.ferrohsm.core.backup.continuous.Retention;
+import org.ferrohsm.core.service.Revisions;
+import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.seal.RootKeys;
+import org.ferrohsm.core.maintenance.RootRotation;
+import org.ferrohsm.core.token.RowCheck;
+import org.ferrohsm.core.boot.RuntimeOpener;
+import org.ferrohsm.core.maintenance.SealChanges;
+import org.ferrohsm.core.maintenance.SealService;
+import org.ferrohsm.core.backup.continuous.SenderParts;
+import org.ferrohsm.core.boot.ServiceParts;
+import org.ferrohsm.core.token.Slots;
+import org.ferrohsm.core.findings.SpaceFindings;
+import org.ferrohsm.core.token.StoreCalls;
+import org.ferrohsm.core.boot.StoreMaintenance;
+import org.ferrohsm.core.boot.StoreOpener;
+import org.ferrohsm.core.maintenance.StoredLog;
+import org.ferrohsm.core.boot.TokenParts;
+import org.ferrohsm.core.boot.TrialCopy;
+import org.ferrohsm.core.maintenance.upkeep.Upkeep;
+import org.ferrohsm.core.maintenance.upkeep.UpkeepParts;
+import org.ferrohsm.core.webhook.Webhooks;
+import java.util.Collection;
+import java.util.stream.Collectors;
+import java.util.function.Function;
+import org.ferrohsm.core.boot.HsmRuntime;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import org.ferrohsm.store.api.StoreReader;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.ferrohsm.store.api.TokenStore;
+import org.ferrohsm.core.token.Transactions;
+import java.util.TreeSet;
+import org.ferrohsm.core.token.UncheckedStore;
+import static org.ferrohsm.architecture.ProductClasses.CLASSES;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+
+/**
+ * Only listed classes can reach the store without its comparisons with the audit log. All others have {@link Transactions}. The modules
+ * token-store and hsm-audit lie below those comparisons.
+ */
+@Tag("one-jdk")
+class UncheckedStoreRuleTest {
+    /** The classes below {@code org.ferrohsm.core}. A line that begins with # says why those after it need the unchecked store. */
+    private static final String USERS = """
+            # They are its layers, and the types in front of it. PinGuard has the checked layer, with that layer's own exceptions.
+            governance.ledger: CheckedReader CheckedStore CheckedWriter
+            seal.rotation: LayeredStore
+            token: PinGuard StoreCalls Transactions UncheckedStore
+            # They open a store and wire its parts, or work on one that is not running.
+            boot: AuditParts BackupParts ClientServices HsmAudit HsmConfig HsmRuntime HsmSalvage HsmSeals MaintenanceParts NewLog
+            boot: ProtectionParts RecoveryUpload RuntimeOpener ServiceParts StoreMaintenance StoreOpener TokenParts TrialCopy
+            # They handle the root key, without which nothing can be compared.
+            maintenance: RootRotation SealChanges SealService
+            seal: RootKey RootKeys
+            seal.rotation: Reencryption
+            # They read or archive the log itself, or keep entries that belong to it. No token's state covers those.
+            access: LogViews
+            admin.local: LocalAudit
+            maintenance: AuditService StoredLog
+            maintenance.upkeep: ArchiveCopies Archiving Upkeep UpkeepParts
+            token: KeySaving
+            webhook: Feed FindingFeed Webhooks
+            # They copy rows into backups, and compare them with the log or with the notes of their changes themselves.
+            backup.continuous: ChangeNotes ContinuousBackups FullBackups Increments PlaceProblem PlaceRows PlaceSender Retention SenderParts
+            maintenance: BackupService
+            # They read the source of a recovery, which no log of this store vouches for.
+            maintenance: RecoveryService RecoverySource
+            named: KeyRecovery LostKey LostRows
+            # They report on a store or repair it, and so have to work when it is damaged.
+            admin.local: LocalInstallation LocalService LocalStore
+            findings: BackupFindings CertificateFindings SpaceFindings
+            service: HealthService
+            token: RowCheck
+            # They only ask whether something has changed, or which slots there are. What they then use is read with the checks.
+            protection: Protection
+            service: Revisions
+            token: Slots
+            """;
+
+    static final class PlantedField {
+        @Nullable UncheckedStore store;
+    }
+
+    static final class PlantedRead {
+        Object read(TokenStore store) {
+            return store.read(StoreReader::tokens);
+        }
+    }
+
+    static final class PlantedHandover {
+        Object get(HsmRuntime runtime) {
+            return runtime.store();
+        }
+    }
+
+    static final class PlantedReference {
+        Function<HsmRuntime, Object> get() {
+            return HsmRuntime::store;
+        }
+    }
+
+    @Test
+    void only_the_listed_classes_reach_the_unchecked_store() {
+        Set<String> listed = new TreeSet<>();
+        USERS.lines().filter(line -> !line.startsWith("#")).map(line -> line.split(":? ")).forEach(words ->
+            Stream.of(words).skip(1).forEach(name -> listed.add("core." + words[0] + "." + name)));
+
+        assertEquals(String.join("\n", listed), String.join("\n", users(CLASSES)));
+    }
+
+    @Test
+    void a_class_that_holds_uses_or_passes_on_the_unchecked_store_is_found() {
+        for (Class<?> planted : List.of(PlantedField.class, PlantedRead.class, PlantedHandover.class, PlantedReference.class)) {
+            assertEquals(Set.of("architecture.UncheckedStoreRuleTest"), users(new ClassFileImporter().importClasses(planted)), planted.getName());
+        }
+    }
+
+    @Test
+    void only_one_class_claims_to_check_the_store() {
+        assertEquals(
+                List.of("CheckedStore"),
+                CLASSES.get(Transactions.Checked.class).getAllSubclasses().stream().map(JavaClass::getSimpleName).toList());
+    }
+
+    private static Set<String> users(Collection<JavaClass> types) {
+        return types.stream()
+                .filter(type -> !List.of("token-store", "hsm-audit").contains(ProductClasses.moduleOf(type)))
+                .filter(type -> typesUsedBy(type).anyMatch(UncheckedStoreRuleTest::isUnchecked))
+                .map(KeyHandling::nameOf)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Has the types that calls return too, because a class can pass those on without naming them. */
+    private static Stream<JavaClass> typesUsedBy(JavaClass type) {
+        return Stream.concat(
+                type.getDirectDependenciesFromSelf().stream()
+                        .filter(use -> !use.getDescription().contains("TokenStore.isUncommitted("))
+                        .map(use -> use.getTargetClass()),
+                type.getCodeUnitAccessesFromSelf().stream().map(call -> call.getTarget().getRawReturnType()));
+    }
+
+    private static boolean isUnchecked(JavaClass type) {
+        return type.isEquivalentTo(UncheckedStore.class) || type.isAssignableTo(TokenStore.class);
+    }
+}
