@@ -2,94 +2,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.architecture;
 
-import org.ferrohsm.core.maintenance.upkeep.ArchiveCopies;
-import org.ferrohsm.core.maintenance.upkeep.Archiving;
-import org.ferrohsm.core.boot.AuditParts;
-import org.ferrohsm.core.maintenance.AuditService;
-import org.ferrohsm.core.findings.BackupFindings;
-import org.ferrohsm.core.boot.BackupParts;
-import org.ferrohsm.core.maintenance.BackupService;
-import org.ferrohsm.core.findings.CertificateFindings;
-import org.ferrohsm.core.backup.continuous.ChangeNotes;
-import org.ferrohsm.core.governance.ledger.CheckedReader;
-import org.ferrohsm.core.governance.ledger.CheckedStore;
-import org.ferrohsm.core.governance.ledger.CheckedWriter;
-import org.ferrohsm.core.boot.ClientServices;
-import org.ferrohsm.core.backup.continuous.ContinuousBackups;
-import org.ferrohsm.core.webhook.Feed;
-import org.ferrohsm.core.webhook.FindingFeed;
-import org.ferrohsm.core.backup.continuous.FullBackups;
-import org.ferrohsm.core.service.HealthService;
-import org.ferrohsm.core.boot.HsmAudit;
-import org.ferrohsm.core.boot.HsmConfig;
-import org.ferrohsm.core.boot.HsmSalvage;
-import org.ferrohsm.core.boot.HsmSeals;
-import org.ferrohsm.core.backup.continuous.Increments;
-import org.ferrohsm.core.named.KeyRecovery;
-import org.ferrohsm.core.token.KeySaving;
-import org.ferrohsm.core.seal.rotation.LayeredStore;
-import org.ferrohsm.core.admin.local.LocalAudit;
-import org.ferrohsm.core.admin.local.LocalInstallation;
-import org.ferrohsm.core.admin.local.LocalService;
-import org.ferrohsm.core.admin.local.LocalStore;
-import org.ferrohsm.core.access.LogViews;
-import org.ferrohsm.core.named.LostKey;
-import org.ferrohsm.core.named.LostRows;
-import org.ferrohsm.core.boot.MaintenanceParts;
-import org.ferrohsm.core.boot.NewLog;
-import org.ferrohsm.core.token.PinGuard;
-import org.ferrohsm.core.backup.continuous.PlaceProblem;
-import org.ferrohsm.core.backup.continuous.PlaceRows;
-import org.ferrohsm.core.backup.continuous.PlaceSender;
-import org.ferrohsm.core.protection.Protection;
-import org.ferrohsm.core.boot.ProtectionParts;
-import org.ferrohsm.core.maintenance.RecoveryService;
-import org.ferrohsm.core.maintenance.RecoverySource;
-import org.ferrohsm.core.boot.RecoveryUpload;
-import org.ferrohsm.core.seal.rotation.Reencryption;
-import org.ferrohsm.core.backup.continuous.Retention;
-import org.ferrohsm.core.service.Revisions;
-import org.ferrohsm.core.seal.RootKey;
-import org.ferrohsm.core.seal.RootKeys;
-import org.ferrohsm.core.maintenance.RootRotation;
-import org.ferrohsm.core.token.RowCheck;
-import org.ferrohsm.core.boot.RuntimeOpener;
-import org.ferrohsm.core.maintenance.SealChanges;
-import org.ferrohsm.core.maintenance.SealService;
-import org.ferrohsm.core.backup.continuous.SenderParts;
-import org.ferrohsm.core.boot.ServiceParts;
-import org.ferrohsm.core.token.Slots;
-import org.ferrohsm.core.findings.SpaceFindings;
-import org.ferrohsm.core.token.StoreCalls;
-import org.ferrohsm.core.boot.StoreMaintenance;
-import org.ferrohsm.core.boot.StoreOpener;
-import org.ferrohsm.core.maintenance.StoredLog;
-import org.ferrohsm.core.boot.TokenParts;
-import org.ferrohsm.core.boot.TrialCopy;
-import org.ferrohsm.core.maintenance.upkeep.Upkeep;
-import org.ferrohsm.core.maintenance.upkeep.UpkeepParts;
-import org.ferrohsm.core.webhook.Webhooks;
-import java.util.Collection;
-import java.util.stream.Collectors;
-import java.util.function.Function;
-import org.ferrohsm.core.boot.HsmRuntime;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Set;
-import org.ferrohsm.store.api.StoreReader;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.ferrohsm.store.api.TokenStore;
-import org.ferrohsm.core.token.Transactions;
-import java.util.TreeSet;
-import org.ferrohsm.core.token.UncheckedStore;
 import static org.ferrohsm.architecture.ProductClasses.CLASSES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.core.token.UncheckedStore;
+import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.TokenStore;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
  * Only listed classes can reach the store without its comparisons with the audit log. All others have {@link Transactions}. The modules
@@ -135,7 +67,8 @@ class UncheckedStoreRuleTest {
             """;
 
     static final class PlantedField {
-        @Nullable UncheckedStore store;
+        @Nullable
+        UncheckedStore store;
     }
 
     static final class PlantedRead {
@@ -159,16 +92,23 @@ class UncheckedStoreRuleTest {
     @Test
     void only_the_listed_classes_reach_the_unchecked_store() {
         Set<String> listed = new TreeSet<>();
-        USERS.lines().filter(line -> !line.startsWith("#")).map(line -> line.split(":? ")).forEach(words ->
-            Stream.of(words).skip(1).forEach(name -> listed.add("core." + words[0] + "." + name)));
+        USERS.lines()
+                .filter(line -> !line.startsWith("#"))
+                .map(line -> line.split(":? "))
+                .forEach(
+                        words -> Stream.of(words).skip(1).forEach(name -> listed.add("core." + words[0] + "." + name)));
 
         assertEquals(String.join("\n", listed), String.join("\n", users(CLASSES)));
     }
 
     @Test
     void a_class_that_holds_uses_or_passes_on_the_unchecked_store_is_found() {
-        for (Class<?> planted : List.of(PlantedField.class, PlantedRead.class, PlantedHandover.class, PlantedReference.class)) {
-            assertEquals(Set.of("architecture.UncheckedStoreRuleTest"), users(new ClassFileImporter().importClasses(planted)), planted.getName());
+        for (Class<?> planted :
+                List.of(PlantedField.class, PlantedRead.class, PlantedHandover.class, PlantedReference.class)) {
+            assertEquals(
+                    Set.of("architecture.UncheckedStoreRuleTest"),
+                    users(new ClassFileImporter().importClasses(planted)),
+                    planted.getName());
         }
     }
 
@@ -176,7 +116,9 @@ class UncheckedStoreRuleTest {
     void only_one_class_claims_to_check_the_store() {
         assertEquals(
                 List.of("CheckedStore"),
-                CLASSES.get(Transactions.Checked.class).getAllSubclasses().stream().map(JavaClass::getSimpleName).toList());
+                CLASSES.get(Transactions.Checked.class).getAllSubclasses().stream()
+                        .map(JavaClass::getSimpleName)
+                        .toList());
     }
 
     private static Set<String> users(Collection<JavaClass> types) {
@@ -193,7 +135,8 @@ class UncheckedStoreRuleTest {
                 type.getDirectDependenciesFromSelf().stream()
                         .filter(use -> !use.getDescription().contains("TokenStore.isUncommitted("))
                         .map(use -> use.getTargetClass()),
-                type.getCodeUnitAccessesFromSelf().stream().map(call -> call.getTarget().getRawReturnType()));
+                type.getCodeUnitAccessesFromSelf().stream()
+                        .map(call -> call.getTarget().getRawReturnType()));
     }
 
     private static boolean isUnchecked(JavaClass type) {

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.access;
 
-import org.ferrohsm.core.token.UncheckedStore;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -22,6 +21,7 @@ import org.ferrohsm.core.admin.ServiceOperations.LogStatus;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.maintenance.StoredLog;
+import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.crypto.engine.RunningCall;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.StoreReader;

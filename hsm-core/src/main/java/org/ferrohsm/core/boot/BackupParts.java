@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
-import org.ferrohsm.core.token.UncheckedStore;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -19,6 +18,7 @@ import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.seal.EarlierRoots;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.core.token.UnsavedKeys;
 
 /** Wires the continuous backups of a store. It has to be made before anything is written. */

@@ -186,11 +186,7 @@ public record ClientServices(
                 new TimeResetService(new TimeReset(governance), named, runtime.sessions(), random),
                 new JwtSigner(issuers, directory, issuerKeys, random, clock),
                 new JwtVerifier(directory, issuerKeys, runtime.auditLog(), engines, clock),
-                new LogViews(
-                        runtime.storedLog(),
-                        runtime.auditLog().id(),
-                        runtime.checkpoints(),
-                        runtime.anchoring()),
+                new LogViews(runtime.storedLog(), runtime.auditLog().id(), runtime.checkpoints(), runtime.anchoring()),
                 new Webhooks(
                         registry,
                         slots,

@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
-import org.ferrohsm.core.maintenance.StoredLog;
-import org.ferrohsm.core.token.UncheckedStore;
 import java.time.Clock;
 import java.util.List;
 import java.util.Set;
@@ -24,6 +22,7 @@ import org.ferrohsm.core.lifecycle.Lifecycle;
 import org.ferrohsm.core.maintenance.BackupService;
 import org.ferrohsm.core.maintenance.SealService;
 import org.ferrohsm.core.maintenance.StagedBackups;
+import org.ferrohsm.core.maintenance.StoredLog;
 import org.ferrohsm.core.maintenance.upkeep.Upkeep;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.profile.ProfileRules;
@@ -53,6 +52,7 @@ import org.ferrohsm.core.signing.FileSigner;
 import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.TokenStates;
 import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.mechanism.family.SelfTests;
 import org.ferrohsm.store.api.TokenStore;

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
-import org.ferrohsm.core.token.UncheckedStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -25,6 +24,7 @@ import org.ferrohsm.core.seal.SealType;
 import org.ferrohsm.core.seal.provider.SealProviders;
 import org.ferrohsm.core.seal.provider.Unsealer;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.store.api.TokenStore;
 

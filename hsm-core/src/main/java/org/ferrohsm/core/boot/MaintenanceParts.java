@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
-import org.ferrohsm.core.token.UncheckedStore;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -30,6 +29,7 @@ import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootKeys;
 import org.ferrohsm.core.seal.provider.SealProviders;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
+import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.core.webhook.Webhooks;
 import org.ferrohsm.store.api.StoreReader;
 
@@ -86,7 +86,9 @@ record MaintenanceParts(
                         store,
                         new Webhooks(
                                 new Registry(governance, tokens.directory),
-                                tokens.directory, new UncheckedStore(store), auditing.entries(),
+                                tokens.directory,
+                                new UncheckedStore(store),
+                                auditing.entries(),
                                 auditing.events(),
                                 clock,
                                 config.isTrial())),

@@ -35,7 +35,7 @@ final class ProtectionParts implements Protection.Sources {
     /** Null unless this is the machine's daemon. A reload changes the settings. */
     private volatile @Nullable Supplier<DaemonSettings> daemon;
 
-    ProtectionParts(HsmRuntime runtime, NamedKeys named,  Clock clock) {
+    ProtectionParts(HsmRuntime runtime, NamedKeys named, Clock clock) {
         this.runtime = runtime;
         this.clock = clock;
         protection = new Protection(named, runtime.store(), this);

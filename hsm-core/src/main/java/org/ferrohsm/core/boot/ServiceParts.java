@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
-import org.ferrohsm.core.token.UncheckedStore;
 import java.io.OutputStream;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -73,6 +72,7 @@ import org.ferrohsm.core.token.RowCheck;
 import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.mechanism.MechanismTable;
 import org.ferrohsm.crypto.object.ObjectResolver;
@@ -135,9 +135,11 @@ final class ServiceParts {
         leases = auditing.leases();
         time = new GovernanceTime(clock, nanos, Host.boot());
         Ledger ledger = new Ledger(root, audit, time, random);
-        UncheckedStore unchecked = new UncheckedStore(store); TokenParts tokens = new TokenParts(config, unchecked, root, audit, ledger, new ContinuousPlaces(continuous), clock, random);
+        UncheckedStore unchecked = new UncheckedStore(store);
+        TokenParts tokens =
+                new TokenParts(config, unchecked, root, audit, ledger, new ContinuousPlaces(continuous), clock, random);
         transactions = tokens.transactions;
-        
+
         coverage = tokens.coverage;
         directory = tokens.directory;
         KeyStates keyStates = tokens.keyStates;

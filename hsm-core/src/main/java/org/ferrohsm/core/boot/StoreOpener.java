@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
-import org.ferrohsm.core.token.UncheckedStore;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Optional;
@@ -18,6 +17,7 @@ import org.ferrohsm.core.seal.SealKeySource;
 import org.ferrohsm.core.seal.provider.RootPin;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.store.StoreCopy;
 import org.ferrohsm.store.Stores;

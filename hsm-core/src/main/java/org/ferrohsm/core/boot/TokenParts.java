@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
-import org.ferrohsm.core.token.UncheckedStore;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -32,6 +31,7 @@ import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.core.token.TokenAdmin;
 import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.mechanism.MechanismTable;
 
@@ -68,13 +68,11 @@ final class TokenParts {
         KeyBindings bindings = new KeyBindings(root, random);
         keyStates = new KeyStates(transactions, bindings, random);
         saving = new KeySaving(
-                unchecked,
-                places,
-                Duration.ofSeconds(config.values().number(ConfigKey.BACKUP_WAIT)),
-                clock);
+                unchecked, places, Duration.ofSeconds(config.values().number(ConfigKey.BACKUP_WAIT)), clock);
         writer = new ObjectWriter(transactions, directory, sealer, stateRoot, bindings, audit, saving, Quota.NONE);
         rows = new LastRows(transactions, directory, stateRoot, ledger.tail());
-        PinGuard pins = new PinGuard(transactions, root, new PinKdf(root, config.pinCost(), random), config.pinTries(), clock);
+        PinGuard pins =
+                new PinGuard(transactions, root, new PinKdf(root, config.pinCost(), random), config.pinTries(), clock);
         admin = new TokenAdmin(transactions, directory, pins, stateRoot, audit, random, config.isDropIn());
     }
 

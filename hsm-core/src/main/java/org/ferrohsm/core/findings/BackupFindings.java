@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.findings;
 
-import org.ferrohsm.core.token.UncheckedStore;
 import java.time.Duration;
 import java.util.Optional;
 import org.ferrohsm.core.admin.FindingOperations.Level;
@@ -12,6 +11,7 @@ import org.ferrohsm.core.findings.Observation.Detail;
 import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.token.BackupHistory;
 import org.ferrohsm.core.token.TokenDescription;
+import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.store.api.StoreReader;
 
 /** The last backup, the keys that are in none, and the places of {@code backup.to}. */

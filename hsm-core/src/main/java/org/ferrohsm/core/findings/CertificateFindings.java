@@ -88,8 +88,7 @@ final class CertificateFindings {
     }
 
     static void openPgp(Examination examination, TokenDescription token) {
-        for (OpenPgpExpiry expiry :
-                examination.runtime().store().read(tx -> OpenPgpExpiries.watched(tx, token.id()))) {
+        for (OpenPgpExpiry expiry : examination.runtime().store().read(tx -> OpenPgpExpiries.watched(tx, token.id()))) {
             Deadline deadline = new Deadline(expiry.expires() * 1000, examination.now(), OpenPgpExpiry.NOTICE);
             deadline.report(
                             examination,

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.maintenance;
 
-import org.ferrohsm.core.token.UncheckedStore;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -41,6 +40,7 @@ import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.token.BackupHistory;
 import org.ferrohsm.core.token.KeySaving;
 import org.ferrohsm.core.token.StateRoot;
+import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.platform.Durable;
 import org.ferrohsm.platform.PrivateFiles;
 import org.ferrohsm.store.api.AuditRow;
@@ -136,8 +136,8 @@ public final class BackupService {
         enforcer.require(requester);
         OutputStream out = Channels.newOutputStream(channel);
         record Snapshot(long lastRecord, BackupFile.Written written) {}
-        Snapshot snapshot =
-                new UncheckedStore(store).read(tx -> new Snapshot(tx.lastAudit().orElse(0), snapshot(tx, out, progress)));
+        Snapshot snapshot = new UncheckedStore(store)
+                .read(tx -> new Snapshot(tx.lastAudit().orElse(0), snapshot(tx, out, progress)));
         BackupFile.Written written = snapshot.written;
         long seq = enforcer.record(
                 requester,

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.maintenance;
 
-import org.ferrohsm.core.token.UncheckedStore;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +24,7 @@ import org.ferrohsm.core.seal.rotation.Reencryption;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreWriter;
 import org.jspecify.annotations.Nullable;

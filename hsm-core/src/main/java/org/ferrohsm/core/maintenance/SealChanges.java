@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.maintenance;
 
-import org.ferrohsm.core.token.UncheckedStore;
 import java.util.List;
 import java.util.function.Function;
 import org.ferrohsm.audit.log.AuditLog;
@@ -15,6 +14,7 @@ import org.ferrohsm.core.seal.RootKeys;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.session.Application;
+import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.store.api.StoreWriter;
 
 /** Replaces the store's root entry, with the approvals and the audit record in the same transaction. */

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.maintenance;
 
-import org.ferrohsm.core.token.UncheckedStore;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -34,6 +33,7 @@ import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Caller;
+import org.ferrohsm.core.token.UncheckedStore;
 
 /** Changes the seals of an open store. Providers are called outside transactions, so programs never wait for them. */
 public final class SealService implements AutoCloseable {

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.maintenance;
 
-import org.ferrohsm.core.token.UncheckedStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -17,6 +16,7 @@ import org.ferrohsm.audit.log.VerificationKey;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.token.TokenStates;
+import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.TokenRow;
 import org.ferrohsm.store.api.TokenStore;

@@ -81,10 +81,6 @@ public enum Condition {
         return statement;
     }
 
-    public String remedy() {
-        return remedy;
-    }
-
     /** A failure whose remedy is the usual one. */
     Failure fails(String problem) {
         return fails(problem, clause(remedy));

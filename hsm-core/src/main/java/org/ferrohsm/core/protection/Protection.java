@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.protection;
 
-import org.ferrohsm.core.token.UncheckedStore;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +21,7 @@ import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Holder;
 import org.ferrohsm.core.token.StateRoot;
+import org.ferrohsm.core.token.UncheckedStore;
 
 /** The verdict on the keys under a token's quorum. Every interface that shows one gets it from {@link #report}. */
 public final class Protection {

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.service;
 
-import org.ferrohsm.core.token.UncheckedStore;
 import java.util.ArrayList;
 import java.util.List;
 import org.ferrohsm.core.fault.HsmException;
@@ -11,6 +10,7 @@ import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.TokenDescription;
+import org.ferrohsm.core.token.UncheckedStore;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that the store still has what was written to it. */

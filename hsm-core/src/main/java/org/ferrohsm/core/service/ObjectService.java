@@ -14,7 +14,6 @@ import org.ferrohsm.core.admin.KeyOperations;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
-import org.ferrohsm.core.attribute.ValueKind;
 import org.ferrohsm.core.call.AttributeReading;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
@@ -342,10 +341,5 @@ public final class ObjectService {
     /** All handles that match, without a running search. */
     public long[] search(Session session, Template template) {
         return session.access().find(template);
-    }
-
-    /** The type of an attribute's value, for interfaces that decode their callers' memory layout. */
-    public ValueKind kind(long attribute) {
-        return resolver.kind(attribute);
     }
 }

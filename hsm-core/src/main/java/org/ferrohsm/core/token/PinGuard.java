@@ -42,6 +42,7 @@ public final class PinGuard {
 
     /** The checked store with its own exceptions, so that its failure is never recorded as a refused PIN. */
     private final TokenStore store;
+
     private final RootKey root;
     private final PinKdf kdf;
     private final int limit;

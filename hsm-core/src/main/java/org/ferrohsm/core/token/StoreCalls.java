@@ -3,14 +3,14 @@
 package org.ferrohsm.core.token;
 
 import java.nio.ByteBuffer;
-import java.util.function.Function;
 import java.util.Optional;
+import java.util.function.Function;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.store.api.ReserveUse;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenStore;
-import org.ferrohsm.core.fault.HsmException;
 
 /** Calls a store, and turns its exceptions into the core's faults. It is not public, so that no parameter accepts both subclasses. */
 abstract class StoreCalls {

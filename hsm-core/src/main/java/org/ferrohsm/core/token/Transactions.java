@@ -2,9 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.token;
 
-import java.nio.ByteBuffer;
-import java.util.Optional;
-import java.util.function.Function;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.store.api.StoreException;

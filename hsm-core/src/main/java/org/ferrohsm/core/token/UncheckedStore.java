@@ -3,6 +3,7 @@
 package org.ferrohsm.core.token;
 
 import org.ferrohsm.store.api.TokenStore;
+
 /**
  * The store without the comparisons with the audit log. Whoever can write to the database can hide a row from it, or put an older one
  * back, so nothing may be allowed on its word. {@code UncheckedStoreRuleTest} lists the classes that may use it.

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.webhook;
 
-import org.ferrohsm.core.token.UncheckedStore;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +14,7 @@ import org.ferrohsm.core.admin.WebhookOperations.Notice;
 import org.ferrohsm.core.admin.WebhookOperations.Webhook;
 import org.ferrohsm.core.admin.WebhookOperations.WebhookStatus;
 import org.ferrohsm.core.text.Printable;
+import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.entry.EntryCodec;
 import org.ferrohsm.store.entry.EntryKind;

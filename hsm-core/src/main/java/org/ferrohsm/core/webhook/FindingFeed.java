@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.webhook;
 
-import org.ferrohsm.core.token.UncheckedStore;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -20,6 +19,7 @@ import org.ferrohsm.audit.log.LogEntries;
 import org.ferrohsm.core.admin.FindingOperations.Finding;
 import org.ferrohsm.core.admin.FindingOperations.FindingMessage;
 import org.ferrohsm.core.governance.approval.Digests;
+import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.entry.EntryKind;
 import org.ferrohsm.store.entry.StoreEntry;

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.webhook;
 
-import org.ferrohsm.core.token.UncheckedStore;
 import java.security.MessageDigest;
 import java.time.Clock;
 import java.util.List;
@@ -28,6 +27,7 @@ import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Role;
 import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.core.token.TokenDescription;
+import org.ferrohsm.core.token.UncheckedStore;
 
 /** Adds and removes webhooks, and gives their messages to the holder of each one's credential. */
 public final class Webhooks {

@@ -75,8 +75,8 @@ class CrowdedTokenTest {
     @AfterEach
     void verify_and_close() {
         var hsm = governed.fixture.hsm;
-        AuditService log =
-                new AuditService(hsm.store().raw(), hsm.stateRoot(), hsm.config().auditKeyFolder());
+        AuditService log = new AuditService(
+                hsm.store().raw(), hsm.stateRoot(), hsm.config().auditKeyFolder());
         VerifyReport report = log.verify(new AuditEvidence(log.keyFile(), null, List.of()), count -> {});
         governed.close();
         assertNull(report.finding());

@@ -57,8 +57,8 @@ class PrunedTokenTest {
     }
 
     private List<Damage> findings(Path... archives) {
-        AuditService log =
-                new AuditService(hsm.store().raw(), hsm.stateRoot(), hsm.config().auditKeyFolder());
+        AuditService log = new AuditService(
+                hsm.store().raw(), hsm.stateRoot(), hsm.config().auditKeyFolder());
         return AuditEvidence.NONE
                 .use(List.of(archives), inputs -> log.verifyStore(inputs, seq -> {}))
                 .findings()

@@ -106,8 +106,8 @@ class GrowthTest {
                             AuditService.verifyExport(archive, AuditEvidence.NONE, seq -> {})
                                     .asArchive("archive"));
             assertEquals(3, hsm.store().read(tx -> tx.audit(0, 100)).size());
-            AuditService log =
-                    new AuditService(hsm.store().raw(), hsm.stateRoot(), hsm.config().auditKeyFolder());
+            AuditService log = new AuditService(
+                    hsm.store().raw(), hsm.stateRoot(), hsm.config().auditKeyFolder());
             VerifyReport whole = AuditEvidence.NONE.use(archive, inputs -> log.verifyStore(inputs, seq -> {}));
             assertEquals(List.of(), whole.findings());
             assertTrue(whole.covered() - whole.first() > RECORDS);

@@ -250,7 +250,12 @@ class PinGuardTest {
 
     private PinGuard guardThatPauses(Runnable afterReserving) {
         PausingStore store = new PausingStore(sealed.store, afterReserving);
-        return new PinGuard(new Transactions(store), sealed.root, new PinKdf(sealed.root, PinCost.FLOOR, sealed.random), 3, Clock.systemUTC());
+        return new PinGuard(
+                new Transactions(store),
+                sealed.root,
+                new PinKdf(sealed.root, PinCost.FLOOR, sealed.random),
+                3,
+                Clock.systemUTC());
     }
 
     private void set(Holder holder, SecretBytes pin) {

@@ -52,7 +52,8 @@ final class SealedStore implements AutoCloseable {
 
     /** A guard as cheap as is allowed. */
     PinGuard guard(int limit) {
-        return new PinGuard(new Transactions(store), root, new PinKdf(root, PinCost.FLOOR, random), limit, Clock.systemUTC());
+        return new PinGuard(
+                new Transactions(store), root, new PinKdf(root, PinCost.FLOOR, random), limit, Clock.systemUTC());
     }
 
     TokenKeys keys(UUID token) {

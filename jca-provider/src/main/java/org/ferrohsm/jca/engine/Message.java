@@ -39,11 +39,6 @@ final class Message {
         this.kind = kind;
     }
 
-    /** Bytes collected so far, if the message is not streamed. */
-    int length() {
-        return length;
-    }
-
     boolean isEmpty() {
         return length == 0 && stream == null;
     }

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.rest.kmip;
 
-import org.ferrohsm.rest.http.InternalErrors;
 import java.net.Socket;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
@@ -21,6 +20,7 @@ import org.ferrohsm.core.admin.ServiceOperations;
 import org.ferrohsm.core.admin.ServiceOperations.Identity;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.rest.http.InternalErrors;
 import org.ferrohsm.rest.http.Problem;
 import org.ferrohsm.rest.relay.Connection;
 import org.ferrohsm.rest.relay.TlsListener;
@@ -169,7 +169,8 @@ public final class KmipServer implements TlsListener.Protocol {
                 + " failed: " + failure.getMessage() + ". If the key is lost, see `ferrohsm key recover`");
     }
 
-    private KmipException translate(RuntimeException thrown) { RuntimeException failure = InternalErrors.withId(thrown);
+    private KmipException translate(RuntimeException thrown) {
+        RuntimeException failure = InternalErrors.withId(thrown);
         Problem problem = health.explain(Problem.of(failure));
         log.refused(failure);
         metrics.failed(problem);

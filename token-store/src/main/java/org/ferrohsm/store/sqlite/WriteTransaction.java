@@ -68,7 +68,10 @@ final class WriteTransaction implements GroupCommit.Transaction {
         } catch (RuntimeException | Error e) {
             failure = e instanceof StoreException known
                     ? known
-                    : new StoreException(StoreException.Kind.INACCESSIBLE, "The transaction failed: " + e.getClass().getName(), e);
+                    : new StoreException(
+                            StoreException.Kind.INACCESSIBLE,
+                            "The transaction failed: " + e.getClass().getName(),
+                            e);
         }
     }
 

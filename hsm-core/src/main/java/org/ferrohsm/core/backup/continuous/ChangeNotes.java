@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.continuous;
 
-import org.ferrohsm.core.token.UncheckedStore;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +15,7 @@ import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.core.token.Identities;
+import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.store.api.StoreWriter;
 
 /**

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.continuous;
 
-import org.ferrohsm.core.token.UncheckedStore;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -18,6 +17,7 @@ import org.ferrohsm.core.backup.BackupFile;
 import org.ferrohsm.core.backup.Progress;
 import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.core.seal.RootKeys;
+import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 

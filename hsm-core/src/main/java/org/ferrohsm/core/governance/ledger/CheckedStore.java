@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.governance.ledger;
 
-import org.ferrohsm.core.token.Transactions;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.StoreLayer;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;

@@ -27,10 +27,6 @@ public record Quorum(SortedMap<String, Integer> counts) {
         counts = Collections.unmodifiableSortedMap(new TreeMap<>(counts));
     }
 
-    public boolean isEmpty() {
-        return counts.isEmpty();
-    }
-
     /** The stricter of both for each group. */
     public Quorum and(Quorum other) {
         SortedMap<String, Integer> both = new TreeMap<>(counts);

@@ -2,13 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.maintenance.upkeep;
 
-import java.util.concurrent.ExecutionException;
-import org.ferrohsm.audit.failure.UnexpectedFailure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
+import java.util.concurrent.ExecutionException;
+import org.ferrohsm.audit.failure.UnexpectedFailure;
 import org.ferrohsm.audit.log.AuditSource;
 import org.ferrohsm.audit.log.Pruning;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +55,9 @@ final class ArchiveStream extends InputStream {
     private int checked(int result) throws IOException {
         Throwable cause = failure;
         if (cause != null) {
-            throw new IOException("the audit log cannot be read: " + UnexpectedFailure.describe(cause), new ExecutionException(cause));
+            throw new IOException(
+                    "the audit log cannot be read: " + UnexpectedFailure.describe(cause),
+                    new ExecutionException(cause));
         }
         return result;
     }

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.maintenance.upkeep;
 
-import org.ferrohsm.core.token.UncheckedStore;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -17,6 +16,7 @@ import org.ferrohsm.core.backup.continuous.ContinuousBackups;
 import org.ferrohsm.core.governance.EndedRequests;
 import org.ferrohsm.core.governance.StorePolicyEnforcer;
 import org.ferrohsm.core.maintenance.AuditService;
+import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.store.api.TokenStore;
 
 /**

@@ -77,7 +77,8 @@ class FirstGovernanceTest {
         FirstGovernance.unpack(folder);
         try (HsmFixture fixture = FirstGovernance.open(folder)) {
             Rotations.rotate(
-                    (LayeredStore) fixture.hsm.store().raw(), fixture.hsm.config().seals());
+                    (LayeredStore) fixture.hsm.store().raw(),
+                    fixture.hsm.config().seals());
         }
         assertGoesOn();
     }

@@ -82,7 +82,9 @@ class ForgedFieldsTest {
 
     private static RootKey rootKey(GovernedToken of) {
         return RootKey.open(
-                of.fixture.hsm.store().raw(), new SealKeyFile(of.fixture.hsm.config().sealKeyFile()), new SecureRandom());
+                of.fixture.hsm.store().raw(),
+                new SealKeyFile(of.fixture.hsm.config().sealKeyFile()),
+                new SecureRandom());
     }
 
     @AfterEach
