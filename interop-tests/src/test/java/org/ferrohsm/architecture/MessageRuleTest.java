@@ -55,11 +55,8 @@ class MessageRuleTest {
             entry("TokenFile.aboutValues", "the wire has no field for the line that `apply` refuses"));
 
     /** These read our own text within one process. Add none. */
-    private static final Map<String, String> OWN = Map.ofEntries(
-            entry("FailedSelfTests.note", "a failed self-test has no parts"),
-            entry("PlaceProblem.set", "some failures name their place already"),
-            entry("Readback.check", "a refused line has no type"),
-            entry("RegisteredProvider.reason", "a missing PIN has no type"));
+    private static final Map<String, String> OWN =
+            Map.ofEntries(entry("PlaceProblem.set", "some failures name their place already"));
 
     @TempDir
     Path folder;

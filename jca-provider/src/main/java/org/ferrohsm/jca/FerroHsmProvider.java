@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import javax.security.auth.Subject;
 import javax.security.auth.callback.CallbackHandler;
+import javax.security.auth.login.CredentialNotFoundException;
 import javax.security.auth.login.LoginException;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.client.Session;
@@ -147,6 +148,7 @@ public final class FerroHsmProvider extends AuthProvider implements AutoCloseabl
      *
      * @param given asked for the PIN; null for the configured PIN, the handler that was set, or the platform's default
      * @throws javax.security.auth.login.FailedLoginException if the PIN is wrong or locked
+     * @throws CredentialNotFoundException if there is no PIN, and nobody to ask for one
      * @throws LoginException if the provider is logged in for somebody else
      */
     @Override
@@ -164,7 +166,7 @@ public final class FerroHsmProvider extends AuthProvider implements AutoCloseabl
             CallbackHandler set = source.callbackHandler();
             CallbackHandler asked = set != null ? set : defaultHandler();
             if (asked == null) {
-                throw new LoginException(
+                throw new CredentialNotFoundException(
                         "no PIN is available: set a callback handler, or configure pin = env:NAME or pin = file:PATH");
             }
             logins.loginProvider(asked);

@@ -7,6 +7,7 @@ import java.security.Security;
 import java.util.Arrays;
 import javax.security.auth.callback.CallbackHandler;
 import javax.security.auth.callback.PasswordCallback;
+import javax.security.auth.login.CredentialNotFoundException;
 import javax.security.auth.login.LoginException;
 import org.ferrohsm.jca.FerroHsmProvider;
 import org.jspecify.annotations.Nullable;
@@ -51,10 +52,9 @@ final class RegisteredProvider implements AutoCloseable {
     }
 
     private static String reason(LoginException failure, FerroHsmProperties properties) {
-        String message = String.valueOf(failure.getMessage());
-        return properties.pin().isEmpty() && message.startsWith("no PIN")
+        return properties.pin().isEmpty() && failure instanceof CredentialNotFoundException
                 ? "set ferrohsm.pin to env:NAME or file:PATH"
-                : message;
+                : String.valueOf(failure.getMessage());
     }
 
     /** Keeps the position in the list, which decides what the provider is the default for. */

@@ -22,6 +22,7 @@ import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.approval.ClosingReason;
 import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
@@ -299,12 +300,7 @@ public final class ApprovalWait {
                     case "consumed" -> "was approved, but another run of the same command has used the approval";
                     default ->
                         "was closed"
-                                + (why.isEmpty()
-                                        ? ""
-                                        : ": "
-                                                + why.replaceFirst(
-                                                        "^the key (was rotated|has changed)",
-                                                        "$0 while the command waited"));
+                                + (why.isEmpty() ? "" : ": " + ClosingReason.dated(why, "while the command waited"));
                 });
     }
 

@@ -21,6 +21,7 @@ import org.ferrohsm.cli.remote.AuthenticatedClient;
 import org.ferrohsm.cli.remote.Call;
 import org.ferrohsm.cli.remote.ServiceClient;
 import org.ferrohsm.core.boot.Machine;
+import org.ferrohsm.core.governance.approval.ClosingReason;
 
 /** A call to the HTTP service that waits for approval. */
 final class RemoteApproval {
@@ -108,7 +109,7 @@ final class RemoteApproval {
             refusal.require();
             throw refusal.unexpected("status " + refusal.status());
         }
-        if (!state.equals("superseded") || !reason.contains("policy")) {
+        if (!state.equals("superseded") || !ClosingReason.isNewPolicy(reason)) {
             throw ApprovalWait.ended(id, state, reason);
         }
     }

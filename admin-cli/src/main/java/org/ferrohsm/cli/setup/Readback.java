@@ -16,6 +16,7 @@ import org.ferrohsm.core.admin.ChangeOperations.Options;
 import org.ferrohsm.core.apply.ApplyFile;
 import org.ferrohsm.core.apply.DeclaredToken;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.policy.WrongLine;
 
 /** Reads the files of {@code setup} as {@code apply} will, before they are written. */
 final class Readback {
@@ -37,8 +38,7 @@ final class Readback {
         } catch (HsmException e) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "nothing was written, because `ferrohsm apply` would refuse these answers: "
-                            + String.valueOf(e.getMessage()).replaceFirst("^the file .*?: line \\d+: ", ""));
+                    "nothing was written, because `ferrohsm apply` would refuse these answers: " + WrongLine.why(e));
         }
     }
 

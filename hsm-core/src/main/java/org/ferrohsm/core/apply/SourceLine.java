@@ -5,12 +5,13 @@ package org.ferrohsm.core.apply;
 import java.util.function.Supplier;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.policy.WrongLine;
 import org.ferrohsm.core.named.NamedKeys;
 
 /** A line of the file, for errors that only show once the file is compared with the token. */
 record SourceLine(String file, int line) {
     HsmException wrong(String why) {
-        return Fault.ARGUMENTS_BAD.because("the file " + file + " cannot be applied: line " + line + ": " + why);
+        return WrongLine.refusal("the file " + file + " cannot be applied", line, why);
     }
 
     /** Runs a check that knows nothing of the file, and adds the line to its refusal. */

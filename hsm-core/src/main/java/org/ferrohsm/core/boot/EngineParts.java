@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.ferrohsm.core.admin.ServiceOperations.CheckResult;
 import org.ferrohsm.core.admin.StoreOperations.JarDigest;
 import org.ferrohsm.core.admin.StoreOperations.SelfTestReport;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.engine.FipsModule;
@@ -23,12 +24,13 @@ record EngineParts(Engines engines, MechanismTable mechanisms, SelfTests selfTes
         try {
             PrimitiveChecks.beforeOpeningStore();
         } catch (HsmException e) {
-            failures.note(String.valueOf(e.getMessage()));
+            failures.note(
+                    e.fault() == Fault.DEVICE_ERROR ? PrimitiveChecks.WRONG_RESULT : String.valueOf(e.getMessage()));
             throw e;
         }
         Optional<Path> jar = config.engineJar();
         Engines engines = jar.isPresent() ? new Engines(new FipsModule(jar.get())) : new Engines();
-        engines.errorState().reportTo(failures::note);
+        engines.errorState().onFailure(failures::note);
         MechanismTable mechanisms = Families.table(engines);
         return new EngineParts(engines, mechanisms, new SelfTests(engines, mechanisms));
     }

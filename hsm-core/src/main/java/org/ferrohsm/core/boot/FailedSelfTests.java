@@ -28,9 +28,9 @@ import org.ferrohsm.core.fault.HsmException;
 record FailedSelfTests(HsmConfig config, Clock clock) {
     private static final int MAX_BYTES = 16_384;
 
-    /** Adds a line with the time and the failure's first words. */
-    void note(String message) {
-        String line = clock.instant().truncatedTo(ChronoUnit.SECONDS) + " " + message.split(", so ", 2)[0] + "\n";
+    /** Adds a line with the time and what has failed. */
+    void note(String failure) {
+        String line = clock.instant().truncatedTo(ChronoUnit.SECONDS) + " " + failure + "\n";
         try {
             Optional<Path> file = file();
             if (file.isPresent()) {

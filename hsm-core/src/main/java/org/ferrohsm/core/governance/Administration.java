@@ -18,6 +18,7 @@ import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.approval.ClosingReason;
 import org.ferrohsm.core.governance.approval.Digests;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
@@ -141,7 +142,7 @@ public final class Administration {
             if (open.request().subject().operation() != GovernedOperation.REVIEW) {
                 governance
                         .requestStore()
-                        .end(tx, state, open, RequestState.Event.SUPERSESSION, "the policy has changed", events);
+                        .end(tx, state, open, RequestState.Event.SUPERSESSION, ClosingReason.POLICY_CHANGED, events);
             }
         }
         events.add(governedAction

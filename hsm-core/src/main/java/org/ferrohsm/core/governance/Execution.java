@@ -14,6 +14,7 @@ import org.ferrohsm.core.admin.JobOrigin;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
+import org.ferrohsm.core.governance.approval.ClosingReason;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.Subject;
@@ -178,13 +179,7 @@ final class Execution {
             return null;
         }
         if (record.state() == RequestState.APPROVED && !requestStore.isGood(record, activePolicy)) {
-            requestStore.end(
-                    tx,
-                    state,
-                    record,
-                    RequestState.Event.SUPERSESSION,
-                    "its approvals are no longer valid: the policy or the approvers have changed",
-                    events);
+            requestStore.end(tx, state, record, RequestState.Event.SUPERSESSION, ClosingReason.APPROVALS_VOID, events);
             return null;
         }
         return record;

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.admin.JobOrigin;
+import org.ferrohsm.core.governance.approval.ClosingReason;
 import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
@@ -36,10 +37,11 @@ public record StaleRequests(Governance governance) {
         /** {@code rotates} says that the change has also added a version. */
         public static KeyChanged of(long revision, KeyState before, KeyState after, boolean rotates) {
             if (after == before) {
-                return new KeyChanged(revision, "the key has changed");
+                return new KeyChanged(revision, ClosingReason.KEY_CHANGED);
             }
             boolean isRotated = rotates && after == KeyState.RETIRED;
-            return new KeyChanged(revision, isRotated ? "the key was rotated" : "the key has changed: it is " + after);
+            return new KeyChanged(
+                    revision, isRotated ? ClosingReason.KEY_ROTATED : ClosingReason.KEY_CHANGED + ": it is " + after);
         }
     }
 

@@ -12,36 +12,45 @@ import org.jspecify.annotations.Nullable;
 
 /** Whether a self-test has failed. Nothing clears it: the tokens are not served again until the process restarts. */
 public final class ErrorState {
-    private volatile @Nullable String reason;
+    private volatile @Nullable String first;
     private final List<Consumer<String>> listeners = new ArrayList<>();
 
     /** Throws DEVICE_ERROR once a self-test has failed. */
     public void requireNone() {
-        String known = reason;
+        String known = first;
         if (known != null) {
-            throw Fault.DEVICE_ERROR.because(known);
+            throw Fault.DEVICE_ERROR.because(withConsequence(known));
         }
     }
 
     /** What every call is told; empty while no self-test has failed. */
     public Optional<String> reason() {
-        return Optional.ofNullable(reason);
+        return Optional.ofNullable(first).map(ErrorState::withConsequence);
     }
 
     /** Enters the error state, and returns the fault to throw. Later calls are told of the first failure. */
     public synchronized HsmException enter(String algorithm) {
-        String message = algorithm + " gave a wrong result in a self-test, so FerroHSM refuses every call until it"
-                + " restarts: check this machine and its Java, and run `ferrohsm selftest`";
-        if (reason == null) {
-            reason = message;
-            listeners.forEach(listener -> listener.accept(message));
+        String failure = algorithm + " gave a wrong result in a self-test";
+        if (first == null) {
+            first = failure;
+            listeners.forEach(listener -> listener.accept(failure));
         }
-        return Fault.DEVICE_ERROR.because(message);
+        return Fault.DEVICE_ERROR.because(withConsequence(failure));
     }
 
     /** Tells {@code log} of the first failure, also if it has happened already. */
-    public synchronized void reportTo(Consumer<String> log) {
-        listeners.add(log);
-        reason().ifPresent(log);
+    public void reportTo(Consumer<String> log) {
+        onFailure(failure -> log.accept(withConsequence(failure)));
+    }
+
+    /** Like {@link #reportTo}, but tells only what has failed, and not what follows from it. */
+    public synchronized void onFailure(Consumer<String> listener) {
+        listeners.add(listener);
+        Optional.ofNullable(first).ifPresent(listener);
+    }
+
+    private static String withConsequence(String failure) {
+        return failure + ", so FerroHSM refuses every call until it restarts: check this machine and its Java, and run"
+                + " `ferrohsm selftest`";
     }
 }

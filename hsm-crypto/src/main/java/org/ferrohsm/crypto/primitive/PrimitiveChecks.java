@@ -13,6 +13,9 @@ import org.ferrohsm.core.secret.SecretBytes;
 
 /** Known answers of the algorithms that protect the store. */
 public final class PrimitiveChecks {
+    /** What has happened if {@link #beforeOpeningStore} throws DEVICE_ERROR. */
+    public static final String WRONG_RESULT = "AES-GCM or HKDF gave a wrong result in a self-test";
+
     private static final HexFormat HEX = HexFormat.of();
 
     private PrimitiveChecks() {}
@@ -59,7 +62,7 @@ public final class PrimitiveChecks {
     public static void beforeOpeningStore() {
         if (!aesGcm() || !hkdf()) {
             throw Fault.DEVICE_ERROR.because(
-                    "AES-GCM or HKDF gave a wrong result in a self-test, so the store stays closed: check this machine and its Java");
+                    WRONG_RESULT + ", so the store stays closed: check this machine and its Java");
         }
     }
 }

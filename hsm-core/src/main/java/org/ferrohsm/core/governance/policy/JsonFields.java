@@ -66,8 +66,10 @@ public final class JsonFields {
             return fields;
         } catch (JsonProcessingException e) {
             int line = e.getLocation() == null ? 0 : e.getLocation().getLineNr();
-            throw Fault.ARGUMENTS_BAD.because("the " + what + " is not JSON: line " + line + ": "
-                    + PastedJson.strayCharacter(json, line)
+            throw WrongLine.refusal(
+                    "the " + what + " is not JSON",
+                    line,
+                    PastedJson.strayCharacter(json, line)
                             .orElse(e.getOriginalMessage().replaceFirst(PARSER_ADVICE, "")));
         } catch (IOException e) {
             throw Fault.ARGUMENTS_BAD.because("the " + what + " cannot be read: " + e.getMessage());
@@ -92,8 +94,10 @@ public final class JsonFields {
             case VALUE_STRING -> parser.getText();
             case VALUE_NUMBER_INT -> parser.getLongValue();
             default ->
-                throw Fault.ARGUMENTS_BAD.because("the " + what + " is invalid: line "
-                        + parser.currentTokenLocation().getLineNr() + ": " + parser.getText() + " is not allowed here");
+                throw WrongLine.refusal(
+                        "the " + what + " is invalid",
+                        parser.currentTokenLocation().getLineNr(),
+                        parser.getText() + " is not allowed here");
         };
     }
 
@@ -185,7 +189,7 @@ public final class JsonFields {
     }
 
     private HsmException wrongAt(int line, String why) {
-        return Fault.ARGUMENTS_BAD.because("the " + what + " is invalid: line " + line + ": " + why);
+        return WrongLine.refusal("the " + what + " is invalid", line, why);
     }
 
     private <T> List<T> elements(String name, Class<T> type) {
