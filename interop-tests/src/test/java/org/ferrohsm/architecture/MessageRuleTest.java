@@ -41,6 +41,7 @@ class MessageRuleTest {
     private static final Map<String, String> ANY_TEXT = Map.ofEntries(
             entry("Endpoint.redact", "hides passwords"),
             entry("UrlPasswords.hide", "hides passwords"),
+            entry("PlaceProblem.set", "adds the name of a place to a text that lacks it"),
             entry("Printable.escape", "escapes control characters"),
             entry("PlainText.paragraph", "escapes control characters"),
             entry("KmsPlugin.answer", "keeps to the characters of a gRPC header"),
@@ -54,17 +55,13 @@ class MessageRuleTest {
             entry("RemoteSigner.askByMu", "an HTTP problem names the refused mechanism only in its detail"),
             entry("TokenFile.aboutValues", "the wire has no field for the line that `apply` refuses"));
 
-    /** These read our own text within one process. Add none. */
-    private static final Map<String, String> OWN =
-            Map.ofEntries(entry("PlaceProblem.set", "some failures name their place already"));
-
     @TempDir
     Path folder;
 
     @Test
     void only_the_listed_methods_match_or_edit_a_message() throws IOException {
         Set<String> listed = new TreeSet<>();
-        Stream.of(FOREIGN, ANY_TEXT, RELEASED, OWN).forEach(list -> listed.addAll(list.keySet()));
+        Stream.of(FOREIGN, ANY_TEXT, RELEASED).forEach(list -> listed.addAll(list.keySet()));
         assertEquals(String.join("\n", listed), String.join("\n", MessageUses.in(productSources())));
     }
 

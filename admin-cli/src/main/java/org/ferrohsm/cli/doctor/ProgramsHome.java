@@ -9,13 +9,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.ferrohsm.core.admin.FindingOperations.Finding;
+import org.ferrohsm.core.boot.DaemonStatus;
 import org.ferrohsm.platform.Host;
 import org.jspecify.annotations.Nullable;
 
 /** Where programs with the PKCS#11 library find the tokens, as {@code ferrohsm daemon --status} says it. */
 public final class ProgramsHome {
     private static final String CHECK = "programs";
-    private static final String FAILED = "A daemon could not start";
 
     private final @Nullable Path launcher;
     private final Map<String, String> environment;
@@ -52,10 +52,15 @@ public final class ProgramsHome {
     }
 
     private static Finding finding(String line) {
-        if (!Host.isLinux() && (line.startsWith(FAILED) || line.contains(" nowhere: "))) {
+        if (line.startsWith(DaemonStatus.INTERNAL_ERRORS)) {
+            return Findings.warning(
+                    CHECK, line, "that is a bug in FerroHSM, or a lack of memory: please report it with that file");
+        }
+        if (!Host.isLinux()
+                && (line.startsWith(DaemonStatus.FAILED_START) || line.contains(" " + DaemonStatus.NOWHERE))) {
             return Findings.warning(CHECK, line, "until that is solved, only the command and the Java provider work");
         }
-        return line.startsWith(FAILED)
+        return line.startsWith(DaemonStatus.FAILED_START)
                 ? Findings.warning(
                         CHECK,
                         line,

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.ferrohsm.core.boot.DaemonStatus;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.config.ConfigKey;
@@ -58,8 +59,7 @@ final class StatusReport {
                     .forEach(failure ->
                             lines.add(failure(failure, Machine.clock().instant())));
         }
-        daemons.logsWithTraces(config)
-                .forEach(log -> lines.add("A private daemon has logged internal errors in " + log));
+        daemons.logsWithTraces(config).forEach(log -> lines.add(DaemonStatus.INTERNAL_ERRORS + log));
         return lines;
     }
 
@@ -71,7 +71,7 @@ final class StatusReport {
                     + " has left " + failure.log();
         }
         int last = failure.words().size() - 1;
-        return "A daemon could not start: "
+        return DaemonStatus.FAILED_START
                 + (last < 0 ? "it ended at once" : failure.words().get(last)) + " (" + failure.log() + ")";
     }
 
@@ -112,11 +112,12 @@ final class StatusReport {
             return "in their own process: mode = embedded";
         }
         if (socket.isPresent() && isBroken()) {
-            return "nowhere: no daemon listens at " + socket.get() + "; start it again, or delete that socket";
+            return DaemonStatus.NOWHERE + "no daemon listens at " + socket.get()
+                    + "; start it again, or delete that socket";
         }
         if (mode.equals("daemon")) {
             return socket.map(path -> "in the daemon at " + path + ": mode = daemon")
-                    .orElse("nowhere: mode = daemon, but there is no socket at "
+                    .orElse(DaemonStatus.NOWHERE + "mode = daemon, but there is no socket at "
                             + config.daemonSockets().get(0));
         }
         if (socket.isPresent() && !storeNamed) {
@@ -130,7 +131,7 @@ final class StatusReport {
     /** On Windows and macOS. */
     private String placeElsewhere() {
         if (isBroken()) {
-            return "nowhere: mode = " + config.value(ConfigKey.MODE) + " needs Linux; leave it out";
+            return DaemonStatus.NOWHERE + "mode = " + config.value(ConfigKey.MODE) + " needs Linux; leave it out";
         }
         return config.values()
                 .remote()
