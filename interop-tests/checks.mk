@@ -150,6 +150,13 @@ cluster-webhooks.about = checks that three nodes post each webhook's message onc
 cluster-webhooks.packages = cluster
 cluster-webhooks.run = $(PYTHON) interop-tests/cluster/webhooks.py
 
+cluster-mixed.about = has a node of the earlier dist in FROM share a store, a place and an anchor with one of this build, or of the dist in TO
+cluster-mixed.needs = $(if $(TO),,dist)
+cluster-mixed.packages = cluster
+cluster-mixed.run = $(PYTHON) interop-tests/cluster/mixed.py "$(or $(FROM),$(error FROM must name the dist folder of the earlier release))" \
+	"$(or $(TO),dist)"
+cluster-mixed.manual = needs FROM, the dist folder of an earlier release
+
 network.about = as root: nginx, BIND, step-ca and Java sign over the network while nodes fail, and are upgraded FROM an earlier dist
 network.needs = client-image
 network.packages = cluster network
