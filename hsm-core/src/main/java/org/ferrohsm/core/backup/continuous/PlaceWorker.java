@@ -106,9 +106,15 @@ final class PlaceWorker {
         if (!leased.worker.equals(process)) {
             return false;
         }
-        Runnable task = () -> run(work, leased);
-        state = state.started(isFlushing);
-        executor.execute(task);
+        WorkerState before = state;
+        state = before.started(isFlushing);
+        try {
+            executor.execute(() -> run(work, leased));
+        } catch (RuntimeException | Error e) {
+            // No thread could be started. If the work counted as running, this process would never begin another.
+            state = before;
+            throw e;
+        }
         return true;
     }
 

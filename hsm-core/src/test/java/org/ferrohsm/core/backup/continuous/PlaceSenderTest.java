@@ -97,7 +97,19 @@ class PlaceSenderTest {
     }
 
     @Test
-    void a_record_waits_for_a_minute_or_for_a_flush() {
+    void a_chain_is_begun_again_after_its_thread_could_not_be_started() throws IOException {
+        PlaceSender.Step failed = sender.step(work -> {
+            throw new OutOfMemoryError("unable to create native thread");
+        });
+        assertTrue(failed.problem().isPresent());
+
+        assertStep(BEGIN_CHAIN);
+        longWork.remove().run();
+        settle();
+        assertEquals(1, store.chains().size());
+    }
+
+    @Test void a_record_waits_for_a_minute_or_for_a_flush() {
         settle();
         node.addRecord();
         assertStep(IDLE);
