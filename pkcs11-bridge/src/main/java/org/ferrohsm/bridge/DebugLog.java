@@ -89,7 +89,8 @@ public final class DebugLog {
         Throwable each = reason;
         for (int i = 0; each != null && i <= MOST_CAUSES; i++) {
             String message = String.valueOf(each.getMessage());
-            if (!message.equals(said)) {
+            // A cause without frames only marks the kind of failure, and repeats its words.
+            if (!message.equals(said) && (i == 0 || each.getStackTrace().length > 0)) {
                 line.append(line.isEmpty() ? "" : ", from ")
                         .append(each instanceof HsmException ? message : withPlace(each));
             }

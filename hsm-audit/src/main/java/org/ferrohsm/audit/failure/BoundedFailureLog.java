@@ -46,7 +46,7 @@ public final class BoundedFailureLog implements FailureLog, AutoCloseable {
     private final RateLimit newNotices;
     private final RateLimit counts;
 
-    /** By their messages, the one that was seen least recently first. */
+    /** The errors whose traces have been written, by their messages. The one that was seen least recently comes first. */
     private final Map<String, Repeats> errors = new LinkedHashMap<>(16, 0.75f, true);
 
     private final Set<String> notices = new HashSet<>();

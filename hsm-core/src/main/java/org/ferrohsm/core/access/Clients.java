@@ -80,7 +80,7 @@ public final class Clients {
         change(session, rows -> {
             Registry.Change change = put(rows, client, replace);
             // A file can change the policy too, so its plan works this out itself.
-            return Optional.of(change.granting(ClientWording.fetchesByOwners(rows, client)));
+            return Optional.of(change.remarking(ClientWording.fetchesByOwners(rows, client)));
         });
     }
 

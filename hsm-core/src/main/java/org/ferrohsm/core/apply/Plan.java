@@ -97,7 +97,7 @@ public final class Plan {
         }
     }
 
-    /** The change's text has the policy and a client only if they change, and it takes both to tell what the client loses. */
+    /** Notes which keys a client loses or gains. A change's text shows a loss only if both the policy and that client change. */
     private void predictFetches(Item client) {
         if (held.policy.isEmpty() || client.before().isEmpty() || client.after().isEmpty()) {
             return;

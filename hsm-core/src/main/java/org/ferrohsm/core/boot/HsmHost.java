@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A store that may still be sealed, and its runtime once one of the seals has opened. For many threads. */
 public final class HsmHost implements AutoCloseable {
+    private static final String OPENING = "opening the store";
+
     private final HsmConfig config;
     private final Consumer<String> log;
     private final Ceremony ceremony;
@@ -178,8 +180,9 @@ public final class HsmHost implements AutoCloseable {
             return;
         }
         ceremony.forgetExpired();
-        attempt(config.unsealer(), why -> config.failures().failed("opening the store", why))
+        attempt(config.unsealer(), why -> config.failures().failed(OPENING, why))
                 .ifPresent(opened -> {
+                    config.failures().succeeded(OPENING);
                     publish(opened);
                     ceremony.close();
                 });

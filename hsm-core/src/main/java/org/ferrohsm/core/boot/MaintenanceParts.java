@@ -96,7 +96,8 @@ record MaintenanceParts(
                 !config.isStoreRemote(),
                 Duration.ofDays(config.values().number(ConfigKey.AUDIT_ARCHIVE_DAYS)),
                 config.values().number(ConfigKey.AUDIT_ARCHIVE_RECORDS),
-                clock));
+                clock,
+                config.failures()));
         return new MaintenanceParts(
                 new SealService(
                         store,

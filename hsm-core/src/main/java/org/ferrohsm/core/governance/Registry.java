@@ -101,6 +101,7 @@ public final class Registry {
      * @param leaving the login of the client whose open requests end with the change, or empty
      * @param more other rows that are stored with it, by name
      * @param grants what follows from it, which approvers read after the description
+     * @param remarks what approvers read before the grants. An approval is not bound to them, so other releases find its request
      * @param isCredential whether it also needs approval where the policy administers {@link GovernedOperation#CREDENTIAL}
      * @param also runs in the transaction that stores the row
      */
@@ -112,46 +113,65 @@ public final class Registry {
             String leaving,
             Map<String, byte[]> more,
             List<String> grants,
+            List<String> remarks,
             boolean isCredential,
             Consumer<StoreWriter> also) {
 
         public Change(String description, boolean needsApproval, String row, byte @Nullable [] content) {
-            this(description, needsApproval, row, content, "", Map.of(), List.of(), false, tx -> {});
+            this(description, needsApproval, row, content, "", Map.of(), List.of(), List.of(), false, tx -> {});
         }
 
         /** The removal of a row whose requester goes with it. */
         public static Change removal(String description, String row, String leaving) {
-            return new Change(description, false, row, null, leaving, Map.of(), List.of(), false, tx -> {});
+            return new Change(description, false, row, null, leaving, Map.of(), List.of(), List.of(), false, tx -> {});
         }
 
         /** A copy with those of these rows that it does not write already. */
         public Change with(Map<String, byte[]> rows) {
             Map<String, byte[]> all = new HashMap<>(rows);
             all.putAll(more);
-            return new Change(description, needsApproval, row, content, leaving, all, grants, isCredential, also);
+            return new Change(
+                    description, needsApproval, row, content, leaving, all, grants, remarks, isCredential, also);
         }
 
-        /** A copy whose grants begin with these clauses. */
         public Change granting(List<String> clauses) {
-            List<String> all = Stream.concat(clauses.stream(), grants.stream()).toList();
-            return new Change(description, needsApproval, row, content, leaving, more, all, isCredential, also);
+            return new Change(
+                    description, needsApproval, row, content, leaving, more, clauses, remarks, isCredential, also);
+        }
+
+        public Change remarking(List<String> clauses) {
+            return new Change(
+                    description, needsApproval, row, content, leaving, more, grants, clauses, isCredential, also);
         }
 
         public Change asCredential() {
-            return new Change(description, needsApproval, row, content, leaving, more, grants, true, also);
+            return new Change(description, needsApproval, row, content, leaving, more, grants, remarks, true, also);
         }
 
         public Change also(Consumer<StoreWriter> write) {
-            return new Change(description, needsApproval, row, content, leaving, more, grants, isCredential, write);
+            return new Change(
+                    description, needsApproval, row, content, leaving, more, grants, remarks, isCredential, write);
         }
 
         private String inFull() {
-            return Grants.after(description, grants);
+            return Grants.after(
+                    description,
+                    Stream.concat(remarks.stream(), grants.stream()).toList());
         }
 
         /** A copy with its grants in the description, to which an approval is bound. */
         private Change boundInFull() {
-            return new Change(inFull(), needsApproval, row, content, leaving, more, List.of(), isCredential, also);
+            return new Change(
+                    Grants.after(description, grants),
+                    needsApproval,
+                    row,
+                    content,
+                    leaving,
+                    more,
+                    List.of(),
+                    List.of(),
+                    isCredential,
+                    also);
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -214,7 +215,7 @@ final class CallStore {
                 finished,
                 finished || request.equals(NO_REQUEST) ? now + KEEP_MILLIS : UNDECIDED,
                 call.meaning());
-
+        Consumer<StoreWriter> putRow = row(id).prepare(sealer, call);
         store.write(tx -> {
             List<Entry> before = entries(tx);
             // Another node may have just kept the result, or planned the same new key.
@@ -224,7 +225,7 @@ final class CallStore {
                             && (each.finished || (!finished && request.equals(NO_REQUEST))))) {
                 return before;
             }
-            row(id).put(tx, sealer, call);
+            putRow.accept(tx);
             return write(tx, Stream.concat(Stream.of(entry), before.stream().filter(each -> !each.id.equals(id))));
         });
     }

@@ -85,11 +85,8 @@ public final class PinRow {
                         + ": the store has been changed or damaged; restore it from a backup"));
     }
 
-    /** The part of a token's entry that the log covers: all but the counters and the HMAC of the PINs. A malformed row equals no such result. */
-    public static byte[] withoutTries(String entry, byte[] stored) {
-        if (!entry.equals(EntryKind.PINS.entryName())) {
-            return stored;
-        }
+    /** A stored row without its counters and its HMAC, which is what the log covers. A malformed one is returned whole, and so matches no digest. */
+    public static byte[] withoutTries(byte[] stored) {
         try {
             Binding fields = Binding.of("ferrohsm pins without tries");
             decode(Arrays.copyOf(stored, stored.length - HmacSha256.LENGTH))

@@ -6,7 +6,7 @@ import org.ferrohsm.store.api.TokenStore;
 
 /**
  * The store without the comparisons with the audit log. Whoever can write to the database can hide a row from it, or put an older one
- * back, so nothing may be allowed on its word. {@code UncheckedStoreRuleTest} lists the classes that may use it.
+ * back, so a policy must not be applied to what it returns. {@code UncheckedStoreRuleTest} lists the classes that may use it.
  */
 public final class UncheckedStore extends StoreCalls {
     public UncheckedStore(TokenStore store) {

@@ -201,6 +201,10 @@ public final class Daemon {
             manager.notify("READY=1");
             watchSeals(host);
             server.run();
+        } catch (RuntimeException | Error e) {
+            // A private daemon keeps its log only if the trace is in it when it leaves.
+            debug.dropped("the daemon", e);
+            throw e;
         } finally {
             failures.close();
             if (privateDaemon != null) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.ferrohsm.rest.http.InternalErrors;
 
 /** One request message and its response (KMIP 1.4, 6 and 7). Its items run in order. */
 final class Batch {
@@ -179,8 +180,9 @@ final class Batch {
             room -= Ttlv.size(result.with(payload));
             server.count(name, "success");
             return true;
-        } catch (RuntimeException e) {
-            KmipException failure = server.explain(e);
+        } catch (RuntimeException | Error e) {
+            KmipException failure =
+                    server.explain(e instanceof RuntimeException known ? known : InternalErrors.withId(e));
             // Otherwise a later item would act on an object that was not meant.
             placeholder = Optional.empty();
             room -= Ttlv.size(failed(result, failure));

@@ -51,6 +51,8 @@ public enum EntryKind {
     POLICY_MODULE(TOKEN, "governance/module/*", IN_BOOK, GOVERNANCE_KEY, WRAPPED, SAVED, BINARY),
     REQUEST(TOKEN, "governance/request/*", IN_BOOK, GOVERNANCE_KEY, WRAPPED, SAVED, CBOR),
     COUNT_PAGE(TOKEN, "governance/counts/*", IN_BOOK, NONE, WRAPPED, SAVED, BINARY),
+    // The book of version 1 has these rows. Released nodes also have them in the tree of entries, so they must stay
+    // DECIDES.
     OLD_COUNT(TOKEN, "governance/count/*", DECIDES, GOVERNANCE_KEY, WRAPPED, SAVED, BINARY),
     SERVICE_ROW(TOKEN, "governance/service/*", IN_BOOK, GOVERNANCE_KEY, WRAPPED, SAVED, BINARY),
     LASTING_ROW(TOKEN, "governance/lasting/*", IN_BOOK, GOVERNANCE_KEY, WRAPPED, SAVED, BINARY),
@@ -75,6 +77,7 @@ public enum EntryKind {
     DESTROYED_KEY(TOKEN, "destroyed/*", DECIDES, TOKEN_KEY, WRAPPED, RECOVERED, BINARY),
     KEY_STATE_STAMP(TOKEN, "lifecycle/stamp", DECIDES, NONE, WRAPPED, SAVED, BINARY),
     JOBS(TOKEN, "lifecycle/jobs/*", DECIDES, TOKEN_KEY, WRAPPED, SAVED, CBOR),
+    // Nothing depends on it, but released nodes have it in the tree of entries.
     OPENPGP_EXPIRIES(TOKEN, "openpgp/expiries", DECIDES, NONE, WRAPPED, RECOVERED, TEXT),
     OPENPGP(TOKEN, "openpgp/*", DECIDES, TOKEN_KEY, WRAPPED, RECOVERED, CBOR),
     DELETABLE(TOKEN, "deletable/*", DECIDES, NONE, WRAPPED, SAVED, BINARY),
@@ -120,7 +123,7 @@ public enum EntryKind {
     // State that is valid for one log. A restored store begins a new log, so backups omit it.
     TRIAL_MARK(STORE, "audit.trial", UNRECORDED, LOG_KEY, CLEAR, OMITTED, BINARY),
     ANCHOR_COMPARED(STORE, "audit.anchor.*.compared", ADVICE, LOG_KEY, CLEAR, OMITTED, CBOR),
-    ANCHOR_CONTRADICTION(STORE, "audit.anchor.*.contradiction", ADVICE, IN_FORMAT, CLEAR, OMITTED, TEXT),
+    ANCHOR_CONTRADICTION(STORE, "audit.anchor.*.contradiction", UNRECORDED, IN_FORMAT, CLEAR, OMITTED, TEXT),
     ANCHOR_TRIED(STORE, "audit.anchor.*.tried", UNRECORDED, NONE, CLEAR, OMITTED, BINARY),
     ANCHOR_PENDING(STORE, "audit.anchor.*.*", UNRECORDED, IN_FORMAT, CLEAR, OMITTED, TEXT),
     ANCHOR_STATE(STORE, "audit.anchor.*", UNRECORDED, NONE, CLEAR, OMITTED, CBOR),
@@ -267,18 +270,23 @@ public enum EntryKind {
 
     /** A token's entry of this kind. {@code ids} stand for the stars in its name. */
     public StoreEntry<byte[]> in(UUID token, Object... ids) {
-        if (token.equals(Scopes.STORE) != (scope == STORE)) {
-            throw new IllegalArgumentException(this + " is declared with the scope " + scope);
-        }
-        return new StoreEntry<>(this, token, entryName(ids), EntryCodec.BYTES);
+        return entry(TOKEN, token, ids);
     }
 
     /** An entry of this kind that belongs to the store as a whole. */
     public StoreEntry<byte[]> inStore(Object... ids) {
-        return in(Scopes.STORE, ids);
+        return entry(STORE, Scopes.STORE, ids);
     }
 
-    /** Removes a token's entries whose names begin as those of this kind do, which has one star at its end. */
+    /** Does not look at {@code id}, because a token's id comes from the database and may have been forged. */
+    private StoreEntry<byte[]> entry(Scope used, UUID id, Object[] ids) {
+        if (used != scope) {
+            throw new IllegalArgumentException(this + " is declared with the scope " + scope);
+        }
+        return new StoreEntry<>(this, id, entryName(ids), EntryCodec.BYTES);
+    }
+
+    /** Removes all of a token's entries with this kind's prefix. Its pattern must end in its only star. */
     public void removeAll(StoreWriter tx, UUID token) {
         in(token, "").removeByPrefix(tx);
     }

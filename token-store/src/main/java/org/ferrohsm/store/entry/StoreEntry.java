@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.entry.EntryKind.Sealing;
@@ -86,12 +87,22 @@ public final class StoreEntry<T> {
 
     /** Seals and writes an entry, and returns the stored bytes. */
     public byte[] put(StoreWriter tx, Sealer sealer, T content) {
+        byte[] sealed = seal(sealer, content);
+        tx.putEntry(scope, name, sealed);
+        return sealed;
+    }
+
+    /** Seals now and returns the write, so that large content is not sealed while the store is locked. */
+    public Consumer<StoreWriter> prepare(Sealer sealer, T content) {
+        byte[] sealed = seal(sealer, content);
+        return tx -> tx.putEntry(scope, name, sealed);
+    }
+
+    private byte[] seal(Sealer sealer, T content) {
         requireDeclared(sealer.sealing());
         byte[] plain = codec.encoder().apply(content);
         try {
-            byte[] sealed = sealer.seal(this, plain);
-            tx.putEntry(scope, name, sealed);
-            return sealed;
+            return sealer.seal(this, plain);
         } finally {
             Arrays.fill(plain, (byte) 0);
         }

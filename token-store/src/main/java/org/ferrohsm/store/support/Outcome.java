@@ -27,10 +27,13 @@ public final class Outcome {
     /** Waits, and gives each thread an exception of its own if the work failed. */
     public void require() {
         failure.join().ifPresent(cause -> {
-            throw new StoreException(
-                    cause instanceof StoreException known ? known.kind() : Kind.INACCESSIBLE,
-                    String.valueOf(cause.getMessage()),
-                    cause);
+            // The message of any other exception could quote a row.
+            throw cause instanceof StoreException known
+                    ? new StoreException(known.kind(), String.valueOf(known.getMessage()), known)
+                    : new StoreException(
+                            Kind.INACCESSIBLE,
+                            "The transaction failed: " + cause.getClass().getName(),
+                            cause);
         });
     }
 }

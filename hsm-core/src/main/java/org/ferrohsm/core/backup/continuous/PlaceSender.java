@@ -168,7 +168,7 @@ public final class PlaceSender {
      * @param longWork runs the full backup or retention that this step begins, at once or later
      */
     public Step step(Executor longWork) {
-        // Whatever was wanted before this flush is in the plan, which is made afterwards.
+        // The count is read before the plan is made, so the plan covers every flush that it counts.
         long asked = flushes.get();
         List<PlaceAction> done = new ArrayList<>();
         boolean hasMore = false;

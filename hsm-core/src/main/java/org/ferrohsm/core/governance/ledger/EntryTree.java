@@ -78,7 +78,7 @@ final class EntryTree {
     private static byte[] item(String name, Optional<byte[]> value) {
         return value.map(bytes -> Binding.of("ferrohsm entry")
                         .with(name.getBytes(UTF_8))
-                        .with(PinRow.withoutTries(name, bytes))
+                        .with(name.equals(EntryKind.PINS.entryName()) ? PinRow.withoutTries(bytes) : bytes)
                         .bytes())
                 .map(bound -> Arrays.copyOf(HostJce.sha256().digest(bound), HashTree.DIGEST))
                 .orElse(NOTHING);

@@ -97,7 +97,7 @@ public final class FetchRules {
         if (before.owners.equals(after.owners)) {
             return Optional.empty();
         }
-        // It gains what the way back would take.
+        // A gain is what the client would lose by the opposite change.
         return lostKey(Optional.of(policyAfter), after, policyBefore, before)
                 .map(key -> "the client " + after.name + " can then fetch its " + keysLike(key));
     }

@@ -7,8 +7,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
-import java.util.concurrent.ExecutionException;
-import org.ferrohsm.audit.failure.UnexpectedFailure;
+import org.ferrohsm.audit.failure.FailureLog;
 import org.ferrohsm.audit.log.AuditSource;
 import org.ferrohsm.audit.log.Pruning;
 import org.jspecify.annotations.Nullable;
@@ -18,24 +17,28 @@ import org.jspecify.annotations.Nullable;
  * reading: a place must not take the beginning for the whole.
  */
 final class ArchiveStream extends InputStream {
+    private static final String WORK = "archiving the audit log";
     private static final int BUFFER = 1 << 20;
 
     private final PipedInputStream pipe = new PipedInputStream(BUFFER);
-    private volatile @Nullable Throwable failure;
+    private volatile @Nullable IOException failure;
 
-    ArchiveStream(Pruning.Segment segment, AuditSource log) throws IOException {
+    ArchiveStream(Pruning.Segment segment, AuditSource log, FailureLog failures) throws IOException {
         PipedOutputStream out = new PipedOutputStream(pipe);
-        Thread writer = new Thread(() -> write(segment, log, out), "ferrohsm-archive");
+        Thread writer = new Thread(() -> write(segment, log, out, failures), "ferrohsm-archive");
         writer.setDaemon(true);
         writer.start();
     }
 
-    private void write(Pruning.Segment segment, AuditSource log, OutputStream out) {
+    private void write(Pruning.Segment segment, AuditSource log, OutputStream out, FailureLog failures) {
         try (out) {
             try {
                 segment.write(log, out);
+                failures.succeeded(WORK);
             } catch (IOException | RuntimeException | Error e) {
-                failure = e;
+                // An IOException usually means only that the reader has given up.
+                String why = e instanceof IOException ? e.getMessage() : failures.failed(WORK, e);
+                failure = new IOException("the audit log cannot be read: " + why, e);
             }
         } catch (IOException e) {
             // Closing a pipe does not fail.
@@ -53,11 +56,9 @@ final class ArchiveStream extends InputStream {
     }
 
     private int checked(int result) throws IOException {
-        Throwable cause = failure;
-        if (cause != null) {
-            throw new IOException(
-                    "the audit log cannot be read: " + UnexpectedFailure.describe(cause),
-                    new ExecutionException(cause));
+        IOException known = failure;
+        if (known != null) {
+            throw known;
         }
         return result;
     }

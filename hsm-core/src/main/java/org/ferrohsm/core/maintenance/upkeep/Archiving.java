@@ -142,7 +142,7 @@ final class Archiving {
     private Maintenance.Archive archive(Requester requester, Pruning.Segment segment, Place place) throws IOException {
         ArchiveFile file = new ArchiveFile(parts.audit().id(), parts.log().first(), segment.end());
         MessageDigest sent = HostJce.sha256();
-        try (InputStream in = new ArchiveStream(segment, new StoreSource(parts.store(), null))) {
+        try (InputStream in = new ArchiveStream(segment, new StoreSource(parts.store(), null), parts.failures())) {
             place.add(file.name(), new DigestInputStream(in, sent));
         }
         try {

@@ -7,6 +7,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.ferrohsm.audit.failure.FailureLog;
 import org.ferrohsm.audit.log.Anchoring;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.log.Checkpoints;
@@ -48,7 +49,8 @@ public record UpkeepParts(
         boolean mayDelete,
         Duration archiveAge,
         long archiveRecords,
-        Clock clock) {
+        Clock clock,
+        FailureLog failures) {
 
     UncheckedStore transactions() {
         return new UncheckedStore(store);

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -32,6 +33,7 @@ import org.ferrohsm.core.session.Session;
 import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.api.TokenRow;
 import org.ferrohsm.store.entry.EntryKind;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -172,6 +174,18 @@ class CoveredStateTest {
                     tx.putEntry(governed.token, "later/kind", new byte[1]);
                     return true;
                 }));
+    }
+
+    @Test
+    void a_forged_token_with_the_id_of_the_store_itself_does_not_stop_the_others() {
+        Session user = governed.user();
+        long key = governed.key(user, "free", "");
+        tamper(tx -> tx.insertToken(new TokenRow(
+                Scopes.STORE, 7, tx.token(governed.token).orElseThrow().sealed())));
+
+        governed.sign(user, key, "data");
+        assertTrue(Arrays.stream(governed.fixture.hsm.slots().slotIds(true)).anyMatch(slot -> slot == governed.slot));
+        assertEquals(1, governed.fixture.hsm.health().tokens().size());
     }
 
     @Test

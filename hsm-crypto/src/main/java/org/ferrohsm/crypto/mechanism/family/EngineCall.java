@@ -25,6 +25,9 @@ final class EngineCall {
             return work.run();
         } catch (HsmException e) {
             throw e;
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            // These are how engines refuse a key or data. With a checked cause, the daemon does not log that as a bug.
+            throw fault.because(otherwise, new GeneralSecurityException(e));
         } catch (GeneralSecurityException | RuntimeException e) {
             throw fault.because(otherwise, e);
         }
