@@ -40,7 +40,7 @@ final class AnchorCalls {
             if (e.getCause() instanceof AnchorException known) {
                 throw known;
             }
-            // The message of a LinkageError is safe to show, because it only names the class or library that is missing.
+            // A LinkageError's message is safe to show: it only names the class or library that is missing.
             String message = UnexpectedFailure.in(e)
                     .filter(unexpected -> !(e.getCause() instanceof LinkageError))
                     .map(UnexpectedFailure::message)

@@ -109,7 +109,8 @@ class PlaceSenderTest {
         assertEquals(1, store.chains().size());
     }
 
-    @Test void a_record_waits_for_a_minute_or_for_a_flush() {
+    @Test
+    void a_record_waits_for_a_minute_or_for_a_flush() {
         settle();
         node.addRecord();
         assertStep(IDLE);
