@@ -83,7 +83,7 @@ final class MessageUses extends TreeScanner<Void, Void> {
     public Void visitClass(ClassTree tree, Void unused) {
         String outer = type;
         type = tree.getSimpleName().isEmpty() ? outer : tree.getSimpleName().toString();
-        super.visitClass(tree, unused);
+        super.visitClass(tree, null);
         type = outer;
         return null;
     }
@@ -99,7 +99,7 @@ final class MessageUses extends TreeScanner<Void, Void> {
                 isGivenMessage = true;
             }
         }
-        super.visitMethod(tree, unused);
+        super.visitMethod(tree, null);
         method = outer;
         return null;
     }
@@ -110,13 +110,13 @@ final class MessageUses extends TreeScanner<Void, Void> {
             types.put(type + " " + tree.getName(), tree.getType().toString());
         }
         note(variable(tree.getName()), tree.getInitializer());
-        return super.visitVariable(tree, unused);
+        return super.visitVariable(tree, null);
     }
 
     @Override
     public Void visitAssignment(AssignmentTree tree, Void unused) {
         note(variable(tree.getVariable()), tree.getExpression());
-        return super.visitAssignment(tree, unused);
+        return super.visitAssignment(tree, null);
     }
 
     @Override
@@ -125,19 +125,19 @@ final class MessageUses extends TreeScanner<Void, Void> {
         if (!isGivenMessage) {
             note(method + "()", tree.getExpression());
         }
-        return super.visitReturn(tree, unused);
+        return super.visitReturn(tree, null);
     }
 
     @Override
     public Void visitSwitch(SwitchTree tree, Void unused) {
         reportIf(isMessage(tree.getExpression()));
-        return super.visitSwitch(tree, unused);
+        return super.visitSwitch(tree, null);
     }
 
     @Override
     public Void visitSwitchExpression(SwitchExpressionTree tree, Void unused) {
         reportIf(isMessage(tree.getExpression()));
-        return super.visitSwitchExpression(tree, unused);
+        return super.visitSwitchExpression(tree, null);
     }
 
     @Override
@@ -150,7 +150,7 @@ final class MessageUses extends TreeScanner<Void, Void> {
                 lambda.getParameters().forEach(parameter -> note(variable(parameter.getName()), receiver(call)));
             }
         }
-        return super.visitMethodInvocation(call, unused);
+        return super.visitMethodInvocation(call, null);
     }
 
     /** Cutting a text to a length does not, and neither does comparing it with one that is not a constant. */
