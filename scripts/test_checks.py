@@ -33,7 +33,7 @@ class TableTest(unittest.TestCase):
     def setUpClass(cls):
         cls.cells = set(re.findall(r"(?m)^([\w-]+)\.(\w+) *=", (ROOT / "interop-tests/checks.mk").read_text()))
         cls.rows = {row for row, _ in cls.cells}
-        without_input = cls.rows - {"wycheproof", "conformance", "bench-builds", "bench-server"}
+        without_input = cls.rows - {"wycheproof", "conformance", "bench-builds", "bench-server", "cluster-mixed"}
         cls.commands = make("-n", "-o", "dist", *cls.rows, *GIVEN) + make("-n", "-o", "dist", *without_input)
         cls.tests = list(ROOT.glob("*/src/test/java/**/*.java"))
 
