@@ -99,8 +99,8 @@ final class ClientWording {
         }
         Fetcher after = Fetcher.of(client);
         return Stream.concat(
-                        FetchRules.loss(policy, before.get(), policy.get(), after).stream(),
-                        FetchRules.gain(policy.get(), before.get(), policy.get(), after).stream())
+                        FetchRules.gain(policy.get(), before.get(), policy.get(), after).stream(),
+                        FetchRules.loss(policy, before.get(), policy.get(), after).stream())
                 .toList();
     }
 

@@ -213,7 +213,9 @@ public final class ApplyService {
                 if (isRefused(last)) {
                     throw NamedKeys.conflict();
                 }
-                Optional<UUID> waiting = writer.submit(plan.change(), plan.consequences(grants), steps.get());
+                List<String> granted = Stream.concat(grants.stream(), plan.gainedFetches.stream())
+                        .toList();
+                Optional<UUID> waiting = writer.submit(plan.change(), granted, plan.lostFetches, steps.get());
                 if (waiting.isPresent()) {
                     last.filter(lost -> lost.state() == RequestState.APPROVED)
                             .ifPresent(

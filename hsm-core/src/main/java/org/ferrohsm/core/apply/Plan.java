@@ -43,9 +43,6 @@ public final class Plan {
             .with("rotate-after", "30d")
             .with("cache-for", "5m");
 
-    /** A request has limited room, and a new policy can affect every client. */
-    private static final int MOST_FETCHES = 8;
-
     final DeclaredToken file;
     final TokenState held;
     final Options options;
@@ -60,8 +57,11 @@ public final class Plan {
     /** False if a quorum still lacks people who have been invited. */
     boolean isComplete = true;
 
-    /** Which keys clients lose or gain, where the change's text does not show it. */
-    private final List<String> fetches = new ArrayList<>();
+    /** Which keys clients can no longer fetch, where the change's text does not show it. */
+    final List<String> lostFetches = new ArrayList<>();
+
+    /** Which keys clients can fetch because of a new owner. */
+    final List<String> gainedFetches = new ArrayList<>();
 
     /** On a new policy. Once it is in force, the verdict on its keys says the same. */
     private final List<String> warnings = new ArrayList<>();
@@ -108,11 +108,11 @@ public final class Plan {
                 Fetcher.of(ItemFields.client(client.name(), client.after().get()));
         if (!client.isStep() || change.newPolicy().isEmpty()) {
             FetchRules.loss(held.policy, before, policy.orElseThrow(), after).ifPresent(loss -> {
-                fetches.add(loss);
+                lostFetches.add(loss);
                 notes.add("Warning: " + loss + ".");
             });
         }
-        FetchRules.gain(held.policy.get(), before, policy.orElseThrow(), after).ifPresent(fetches::add);
+        FetchRules.gain(held.policy.get(), before, policy.orElseThrow(), after).ifPresent(gainedFetches::add);
     }
 
     /** What applying the file to a token that does not exist yet would do. */
@@ -124,12 +124,6 @@ public final class Plan {
     public static Outcome forNewToken(DeclaredToken file, Options options, Instant now) {
         Plan plan = new Plan(file, TokenState.nothing(now), options);
         return plan.outcome(plan.isComplete ? Status.PLANNED : Status.INCOMPLETE, Optional.empty());
-    }
-
-    /** What approvers read after the change's summary: the first few clients that lose or gain keys, and then {@code grants}. */
-    List<String> consequences(List<String> grants) {
-        return Stream.concat(fetches.stream().limit(MOST_FETCHES), grants.stream())
-                .toList();
     }
 
     ChangeText change() {

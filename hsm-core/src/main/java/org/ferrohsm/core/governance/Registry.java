@@ -16,7 +16,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.fault.Fault;
@@ -101,7 +100,7 @@ public final class Registry {
      * @param leaving the login of the client whose open requests end with the change, or empty
      * @param more other rows that are stored with it, by name
      * @param grants what follows from it, which approvers read after the description
-     * @param remarks what approvers read before the grants. An approval is not bound to them, so other releases find its request
+     * @param remarks what approvers read after the grants. An approval is not bound to them, so other releases find its request
      * @param isCredential whether it also needs approval where the policy administers {@link GovernedOperation#CREDENTIAL}
      * @param also runs in the transaction that stores the row
      */
@@ -154,9 +153,7 @@ public final class Registry {
         }
 
         private String inFull() {
-            return Grants.after(
-                    description,
-                    Stream.concat(remarks.stream(), grants.stream()).toList());
+            return Grants.after(description, grants, remarks);
         }
 
         /** A copy with its grants in the description, to which an approval is bound. */

@@ -11,7 +11,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.ferrohsm.core.fault.Fault;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -62,15 +66,31 @@ class FetchRuleForOwnerTest {
 
     /** Applies a file that has the client with this owner, after {@code moreFields} of the token. */
     private String apply(String moreFields, String owner) {
+        return apply(moreFields, owner, List.of("db"));
+    }
+
+    private String apply(String moreFields, String owner, List<String> clients) {
+        String fields = "{'owners': ['" + owner + "'], 'keys': ['db/*'], 'allow': ['"
+                + KeyServer.EVERY_RIGHT.replace(",", "', '") + "']}";
         Path file = write(
                 "hsm.json",
                 "{'ferrohsm-apply': 1, 'tokens': {'acme': {" + moreFields
                         + "'people': {'ann': {'groups': ['all'], 'keys': {'ann': 'ann.pub'}}}, "
-                        + "'clients': {'db': {'owners': ['" + owner + "'], 'keys': ['db/*'], 'allow': ['"
-                        + KeyServer.EVERY_RIGHT.replace(",", "', '") + "']}}}}}");
+                        + clients.stream()
+                                .map(name -> "'" + name + "': " + fields)
+                                .collect(Collectors.joining(", ", "'clients': {", "}}}}")));
         String said = server.node.asOfficer("apply {} --pin env:PIN", file).text();
         assertTrue(requests().contains("apply a change to"), said);
         return said;
+    }
+
+    /** Adds clients like db, and returns their names with that one last. */
+    private List<String> addClients(int count) {
+        List<String> names = IntStream.range(0, count).mapToObj(i -> "app" + i).toList();
+        names.forEach(name -> server.node
+                .asOfficer("client add {} --owner dba --allow {} --keys db/*", name, KeyServer.EVERY_RIGHT)
+                .succeeded());
+        return Stream.concat(names.stream(), Stream.of("db")).toList();
     }
 
     private String requests() {
@@ -201,6 +221,35 @@ class FetchRuleForOwnerTest {
 
         assertLacks("no longer", apply("", "ops"));
         assertSays(GAIN, requests());
+    }
+
+    @Test
+    void many_other_clients_in_a_file_do_not_hide_a_gain() {
+        List<String> clients = addClients(12);
+        server.govern(fetchFor("ops"));
+
+        apply("", "ops", clients);
+
+        String shown = requests();
+        clients.forEach(name -> assertSays("the client " + name + " can then fetch", shown));
+    }
+
+    @Test
+    void losses_that_do_not_fit_are_counted_and_do_not_stop_a_new_policy() {
+        List<String> clients = addClients(12);
+        server.govern("'default': 'allow'");
+        Path second = nextPolicy(2, fetchFor("dba"));
+        server.approved(() -> server.node.asOfficer("policy apply {}", second));
+        // Each loss quotes these accounts, so only five fit.
+        String others = IntStream.range(10, 60)
+                .mapToObj(i -> "somebody-elsewhere-" + i)
+                .collect(Collectors.joining("', 'owner:"));
+        write("next.json", "{'ferrohsm-policy': 2, 'version': 3, " + ADMINISTRATION + fetchFor(others) + "}");
+
+        assertSays("Warning: " + LOSS, apply("'policy': 'next.json', ", "dba", clients));
+
+        assertSays("the client app0 can then no longer fetch", requests());
+        assertSays("further changes to what clients can fetch, which do not fit here: 8", requests());
     }
 
     @Test
