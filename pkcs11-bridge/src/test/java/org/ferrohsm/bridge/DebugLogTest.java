@@ -37,7 +37,7 @@ class DebugLogTest {
             }
 
             @Override
-            public boolean trace(List<String> lines) {
+            public boolean trace(String id, List<String> lines) {
                 lines.forEach(this::say);
                 return true;
             }

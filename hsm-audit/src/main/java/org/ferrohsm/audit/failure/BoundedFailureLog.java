@@ -36,8 +36,8 @@ public final class BoundedFailureLog implements FailureLog, AutoCloseable {
     public interface Output {
         void say(String line);
 
-        /** Writes the lines together. Returns false if there is no room for them. */
-        boolean trace(List<String> lines);
+        /** Writes the lines of the error with this id together. Returns false if there is no room for them. */
+        boolean trace(String id, List<String> lines);
     }
 
     private final Output output;
@@ -140,7 +140,7 @@ public final class BoundedFailureLog implements FailureLog, AutoCloseable {
         }
         List<String> lines = new ArrayList<>(List.of(message + " in " + safe(where)));
         lines.addAll(failure.trace());
-        if (newTraces.tryAcquire() && output.trace(lines)) {
+        if (newTraces.tryAcquire() && output.trace(failure.id(), lines)) {
             remember(message);
             return message;
         }

@@ -36,7 +36,7 @@ class BoundedFailureLogTest {
                 }
 
                 @Override
-                public boolean trace(List<String> trace) {
+                public boolean trace(String id, List<String> trace) {
                     if (hasRoom) {
                         trace.forEach(this::say);
                     }

@@ -10,8 +10,8 @@ public final class DaemonStatus {
     /** Stands in place of where programs find the tokens, if they cannot. */
     public static final String NOWHERE = "nowhere: ";
 
-    /** Begins the line that names a log with internal errors. */
-    public static final String INTERNAL_ERRORS = "A private daemon has logged internal errors in ";
+    /** Begins the line that names the file with the trace of an internal error. */
+    public static final String INTERNAL_ERROR = "A private daemon has logged an internal error in ";
 
     private DaemonStatus() {}
 }

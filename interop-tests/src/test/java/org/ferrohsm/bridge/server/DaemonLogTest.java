@@ -13,6 +13,9 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -125,21 +128,31 @@ class DaemonLogTest {
     }
 
     @Test
-    void a_private_daemon_keeps_a_log_with_an_internal_error_and_the_status_names_it() throws IOException {
-        // The one of two daemons that exits does so when the other serves.
+    void a_private_daemons_trace_outlasts_its_kill_and_the_next_daemon_and_is_deleted_after_a_day() throws IOException {
+        startPrivateDaemon();
+        String told = failCalls(1);
+        Path kept = socket().resolveSibling("crash-log-test-" + told.split(" ", -1)[2] + ".txt");
+        String status = "A private daemon has logged an internal error in " + kept;
+        assertTrue(status().contains(status), status()::toString);
+
+        endProcesses();
+        startPrivateDaemon();
+        assertEquals(1, new PrivateDaemons().stop(HsmConfig.load(environment())));
+
+        assertTrue(status().contains(status), status()::toString);
+        journal.addAll(Files.readAllLines(kept));
+        assertTrace(told, "C_Administer");
+
+        Files.setLastModifiedTime(kept, FileTime.from(Instant.now().minus(Duration.ofHours(25))));
+        startPrivateDaemon();
+        assertFalse(Files.exists(kept));
+    }
+
+    /** Starts two, because the one that exits does so when the other serves. */
+    private void startPrivateDaemon() throws IOException {
         CompletableFuture.anyOf(
                         start(OwnDaemon.class).onExit(), start(OwnDaemon.class).onExit())
                 .join();
-        String told = failCalls(1);
-        String status = "A private daemon has logged internal errors in ";
-        assertTrue(status().contains(status + socket().resolveSibling("test.log")), status()::toString);
-
-        assertEquals(1, new PrivateDaemons().stop(HsmConfig.load(environment())));
-
-        Path kept = socket().resolveSibling("crash-log-test.txt");
-        assertTrue(status().contains(status + kept), status()::toString);
-        journal.addAll(Files.readAllLines(kept));
-        assertTrace(told, "C_Administer");
     }
 
     @Test

@@ -171,6 +171,8 @@ public final class Daemon {
         HsmConfig config = HsmConfig.load(environment).withFailureLog(failures);
         if (privateSocket == null) {
             requireIntactJars();
+        } else {
+            log.copyTracesTo(new TraceFiles(privateSocket, config.store()));
         }
         CountDownLatch closed = new CountDownLatch(1);
         PrivateDaemon privateDaemon = null;
@@ -202,7 +204,7 @@ public final class Daemon {
             watchSeals(host);
             server.run();
         } catch (RuntimeException | Error e) {
-            // A private daemon keeps its log only if the trace is in it when it leaves.
+            // The trace must be written before a private daemon removes its folder.
             debug.dropped("the daemon", e);
             throw e;
         } finally {

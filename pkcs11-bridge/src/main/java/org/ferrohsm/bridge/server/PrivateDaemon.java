@@ -29,8 +29,6 @@ final class PrivateDaemon {
     static final String STARTING = ".starting";
     /** Windows has no SIGTERM, so there this file asks the daemon to stop. */
     static final String STOP = ".stop";
-    /** The names of logs that are kept for their internal errors. The library deletes such files after a day, as it does Java's crash reports. */
-    static final String KEPT = "crash-log-";
 
     /** Its first log message, followed by the program that started it. */
     static final String SERVING = "serving, started by ";
@@ -174,23 +172,9 @@ final class PrivateDaemon {
         removeSocket();
         if (ownLog.equals(identity(beside(socket, LOG)))) {
             delete(beside(socket, STATE));
-            if (log.hasTraces()) {
-                keepLog();
-            }
             delete(beside(socket, LOG));
         }
         delete(Objects.requireNonNull(socket.getParent()));
-    }
-
-    /** Renames the log, so that the ids that callers got can be looked up after the daemon has exited. */
-    private void keepLog() {
-        try {
-            Durable.move(
-                    beside(socket, LOG),
-                    socket.resolveSibling(KEPT + beside(socket, ".txt").getFileName()));
-        } catch (IOException e) {
-            log.say("cannot keep this log: " + e.getMessage());
-        }
     }
 
     /** Leaves the socket alone if another daemon has taken over the name. */

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
-import org.ferrohsm.audit.failure.UnexpectedFailure;
 import org.ferrohsm.bridge.platform.Accounts;
 import org.ferrohsm.bridge.platform.LibC;
 import org.ferrohsm.core.boot.HsmConfig;
@@ -42,11 +41,6 @@ public final class PrivateDaemons {
             return log.toString().endsWith(PrivateDaemon.LOG);
         }
 
-        /** Whether it has logged an internal error. */
-        boolean hasTraces() {
-            return words.stream().anyMatch(line -> line.startsWith(ServerLog.PREFIX + UnexpectedFailure.PREFIX));
-        }
-
         /** Another of the daemon's files. */
         Path beside(String suffix) {
             return Path.of(log.toString().replaceFirst("\\.[a-z]+$", suffix));
@@ -65,16 +59,15 @@ public final class PrivateDaemons {
                 .toList();
     }
 
-    /** Finds the logs with internal errors: those of the daemons for the store of {@code config}, running or not. */
-    List<Path> logsWithTraces(HsmConfig config) {
-        Stream<Log> kept = folders(config).stream()
+    /** Finds the {@link TraceFiles} of the daemons for the store of {@code config}, running or not. */
+    List<Path> traces(HsmConfig config) {
+        return folders(config).stream()
                 .flatMap(folder -> files(folder).stream())
-                .filter(file -> String.valueOf(file.getFileName()).startsWith(PrivateDaemon.KEPT))
+                .filter(TraceFiles::isOne)
                 .flatMap(file -> parse(file).stream())
-                .filter(log -> isSame(log.store(), config));
-        return Stream.concat(logs(config).stream(), kept)
-                .filter(Log::hasTraces)
+                .filter(log -> isSame(log.store(), config))
                 .map(Log::log)
+                .sorted()
                 .toList();
     }
 
@@ -148,7 +141,7 @@ public final class PrivateDaemons {
     }
 
     /** Lists nothing in another user's folder: its logs could name any of our processes. */
-    private static List<Path> files(Path folder) {
+    static List<Path> files(Path folder) {
         try (Stream<Path> files =
                 Files.isDirectory(folder) && PrivateFiles.isOwn(folder) ? Files.list(folder) : Stream.of()) {
             return files.toList();

@@ -18,6 +18,7 @@ import org.ferrohsm.bridge.platform.ChannelListener;
 import org.ferrohsm.bridge.platform.Listener;
 import org.ferrohsm.bridge.platform.PipeListener;
 import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.platform.Durable;
 import org.ferrohsm.platform.Host;
@@ -86,6 +87,7 @@ final class PrivateStart {
                 other.ifPresent(PrivateDaemons::await);
             }
             removeLeftovers(folder);
+            TraceFiles.deleteOld(folder, Machine.clock().instant());
             Files.deleteIfExists(starting);
             FileChannel file = PrivateFiles.create(starting);
             Durable.lock(file);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.bridge.server;
 
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -10,10 +11,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.ferrohsm.audit.failure.BoundedFailureLog;
 import org.ferrohsm.core.text.Printable;
+import org.jspecify.annotations.Nullable;
 
 /** The daemon's log, on standard error. */
 final class ServerLog implements BoundedFailureLog.Output {
-    static final String PREFIX = "ferrohsm: ";
+    private static final String PREFIX = "ferrohsm: ";
 
     /** Nothing rotates the file of a private daemon. It has this much room for messages, and as much again for traces. */
     static final long PRIVATE_BYTES = 512 << 10;
@@ -22,7 +24,7 @@ final class ServerLog implements BoundedFailureLog.Output {
     private final boolean detailed;
     private final AtomicLong roomForMessages;
     private final AtomicLong roomForTraces;
-    private volatile boolean hasTraces;
+    private volatile @Nullable TraceFiles copies;
 
     ServerLog(Map<String, String> environment, PrintStream stream) {
         this(environment, stream, Long.MAX_VALUE);
@@ -49,15 +51,24 @@ final class ServerLog implements BoundedFailureLog.Output {
         }
     }
 
-    @Override
-    public boolean trace(List<String> lines) {
-        hasTraces = true;
-        return write(lines.stream().map(ServerLog::format).collect(Collectors.joining()), roomForTraces, "traces");
+    /** Writes each later trace to {@code files} too. */
+    void copyTracesTo(TraceFiles files) {
+        copies = files;
     }
 
-    /** Whether there has been an internal error. */
-    boolean hasTraces() {
-        return hasTraces;
+    @Override
+    public boolean trace(String id, List<String> lines) {
+        String text = lines.stream().map(ServerLog::format).collect(Collectors.joining());
+        boolean hasRoom = write(text, roomForTraces, "traces");
+        TraceFiles files = copies;
+        if (hasRoom && files != null) {
+            try {
+                files.write(id, text);
+            } catch (IOException e) {
+                say("cannot keep a copy of that trace: " + e);
+            }
+        }
+        return hasRoom;
     }
 
     private boolean write(String text, AtomicLong room, String kind) {

@@ -59,7 +59,7 @@ final class StatusReport {
                     .forEach(failure ->
                             lines.add(failure(failure, Machine.clock().instant())));
         }
-        daemons.logsWithTraces(config).forEach(log -> lines.add(DaemonStatus.INTERNAL_ERRORS + log));
+        daemons.traces(config).forEach(file -> lines.add(DaemonStatus.INTERNAL_ERROR + file));
         return lines;
     }
 

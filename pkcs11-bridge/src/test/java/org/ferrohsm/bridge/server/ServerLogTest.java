@@ -26,9 +26,9 @@ class ServerLogTest {
         for (int i = 0; i < 100; i++) {
             log.say("a message of some length");
         }
-        assertTrue(log.trace(List.of("error", "frame")));
-        assertFalse(log.trace(List.of("error", "frame")));
-        assertFalse(log.trace(List.of("error", "frame")));
+        assertTrue(log.trace("5f3a9c1e", List.of("error", "frame")));
+        assertFalse(log.trace("5f3a9c1e", List.of("error", "frame")));
+        assertFalse(log.trace("5f3a9c1e", List.of("error", "frame")));
 
         assertEquals(
                 List.of(
