@@ -13,6 +13,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.failure.FailureLog;
@@ -26,6 +27,7 @@ import org.ferrohsm.crypto.object.PolicyTags;
 
 /** This node's ways to its co-signers. It starts no thread and reads no file until one of them is asked. */
 public final class Links implements AutoCloseable {
+    private static final String ASKING = "asking a co-signer";
     private static final String SUFFIX = ".conf";
     private static final Duration PING = Duration.ofSeconds(2);
     private static final byte[] NOTHING = new byte[0];
@@ -35,7 +37,12 @@ public final class Links implements AutoCloseable {
     private final Duration timeout;
     private final SecureRandom random;
     private final Map<String, Link> links = new ConcurrentHashMap<>();
-    private final ExecutorService threads;
+    private final FailureLog failures;
+    private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
+        Thread thread = new Thread(task, "ferrohsm-cosigner");
+        thread.setDaemon(true);
+        return thread;
+    });
 
     public Links(
             Supplier<Path> folder,
@@ -47,12 +54,7 @@ public final class Links implements AutoCloseable {
         this.proxies = proxies;
         this.timeout = timeout;
         this.random = random;
-        this.threads = Executors.newCachedThreadPool(task -> {
-            Thread thread = new Thread(task, "ferrohsm-cosigner");
-            thread.setDaemon(true);
-            thread.setUncaughtExceptionHandler((ended, failure) -> failures.failed("asking a co-signer", failure));
-            return thread;
-        });
+        this.failures = failures;
     }
 
     /** How long a signature may take. */
@@ -132,8 +134,19 @@ public final class Links implements AutoCloseable {
         return links.computeIfAbsent(name, absent -> new Link(folder.get().resolve(name + SUFFIX), proxies.get()));
     }
 
-    void start(Runnable task) {
-        threads.execute(task);
+    /** Asks a member in another thread. An exception there becomes the member's answer, so the caller gets its id without waiting. */
+    void start(Card member, Supplier<Answer> asking, Consumer<Answer> onAnswer) {
+        threads.execute(() -> {
+            Answer answer;
+            try {
+                answer = asking.get();
+                failures.succeeded(ASKING);
+            } catch (RuntimeException | Error e) {
+                answer = Answer.failure(
+                        member, Answer.Kind.UNAVAILABLE, "could not be asked: " + failures.failed(ASKING, e));
+            }
+            onAnswer.accept(answer);
+        });
     }
 
     @Override

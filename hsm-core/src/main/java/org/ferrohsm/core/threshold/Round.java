@@ -46,7 +46,7 @@ final class Round {
         Link link = links.link(member.name());
         long until = deadline;
         awaited.add(member);
-        links.start(() -> arrived.add(link.ask(member, question.apply(member), until)));
+        links.start(member, () -> link.ask(member, question.apply(member), until), arrived::add);
     }
 
     private void askPostponed() {

@@ -13,6 +13,7 @@ import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreException.Kind;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.support.GroupCommit;
+import org.ferrohsm.store.support.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /** One database transaction that holds the store's lock. Several writers can use it in turn, each after a savepoint. */
@@ -40,7 +41,7 @@ final class WriteTransaction implements GroupCommit.Transaction {
     private boolean changedData;
 
     /** Why nothing can be committed any more. */
-    private @Nullable StoreException failure;
+    private volatile @Nullable StoreException failure;
 
     /** Waits for the lock. {@code id} is the random name of its commit. */
     WriteTransaction(
@@ -63,9 +64,15 @@ final class WriteTransaction implements GroupCommit.Transaction {
         return changed && failure == null;
     }
 
+    /** Shows the server that the transaction is in use. It throws nothing, because that would end the timer for all later ones. */
     void keepAlive() {
-        if (!finishing) {
-            session.keepAlive();
+        try {
+            if (!finishing) {
+                session.keepAlive();
+            }
+        } catch (RuntimeException | Error e) {
+            // The transaction's state is unknown now. Its writers get the failure, and report it.
+            failure = Outcome.asStoreException(e);
         }
     }
 
@@ -98,12 +105,7 @@ final class WriteTransaction implements GroupCommit.Transaction {
         try {
             writer.rollBackToSavepoint();
         } catch (RuntimeException | Error e) {
-            failure = e instanceof StoreException known
-                    ? known
-                    : new StoreException(
-                            Kind.INACCESSIBLE,
-                            "The transaction failed: " + e.getClass().getName(),
-                            e);
+            failure = Outcome.asStoreException(e);
             throw e;
         }
     }

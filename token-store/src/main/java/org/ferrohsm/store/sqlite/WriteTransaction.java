@@ -6,6 +6,7 @@ import java.util.function.Function;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.support.GroupCommit;
+import org.ferrohsm.store.support.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /** One database transaction that holds the store's lock. Several writers can use it in turn, each after a savepoint. */
@@ -66,12 +67,7 @@ final class WriteTransaction implements GroupCommit.Transaction {
         try {
             session.rollBackToSavepoint();
         } catch (RuntimeException | Error e) {
-            failure = e instanceof StoreException known
-                    ? known
-                    : new StoreException(
-                            StoreException.Kind.INACCESSIBLE,
-                            "The transaction failed: " + e.getClass().getName(),
-                            e);
+            failure = Outcome.asStoreException(e);
         }
     }
 

@@ -27,13 +27,18 @@ public final class Outcome {
     /** Waits, and gives each thread an exception of its own if the work failed. */
     public void require() {
         failure.join().ifPresent(cause -> {
-            // The message of any other exception could quote a row.
-            throw cause instanceof StoreException known
-                    ? new StoreException(known.kind(), String.valueOf(known.getMessage()), known)
-                    : new StoreException(
-                            Kind.INACCESSIBLE,
-                            "The transaction failed: " + cause.getClass().getName(),
-                            cause);
+            StoreException known = asStoreException(cause);
+            throw new StoreException(known.kind(), String.valueOf(known.getMessage()), cause);
         });
+    }
+
+    /** Returns a store's own failure as it is, and names any other only by its class, because its message could quote a row. */
+    public static StoreException asStoreException(Throwable failure) {
+        return failure instanceof StoreException known
+                ? known
+                : new StoreException(
+                        Kind.INACCESSIBLE,
+                        "The transaction failed: " + failure.getClass().getName(),
+                        failure);
     }
 }

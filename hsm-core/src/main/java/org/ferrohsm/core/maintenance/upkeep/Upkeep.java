@@ -30,6 +30,7 @@ public final class Upkeep {
     public static final String COPIES = "archive copies";
     public static final String BACKUPS = "backups";
 
+    private static final String WORK = "maintenance";
     private static final Duration LONGEST_TRIAL = Duration.ofHours(1);
 
     /** A webhook that nobody mends must not let the log fill the disk. */
@@ -55,12 +56,15 @@ public final class Upkeep {
             LogCheck.Result verified = verify();
             steps.add(verified.step());
             steps.add(verified.isContradicted() ? notTried(ANCHORS) : attempt(ANCHORS, check::anchor));
-            boolean agrees = steps.stream().noneMatch(step -> step.outcome() == Outcome.FAILED);
+            boolean agrees = noneHasFailed(steps);
             // Before the backups, because it makes the room that they need, and begins a new chain.
             steps.add(agrees ? attempt(ARCHIVE, () -> archiveIfDue(requester)) : notTried(ARCHIVE));
             steps.add(attempt(BACKUPS, this::tryBackups));
             steps.add(attempt(COPIES, this::completeCopies));
             remember(steps, agrees);
+            if (noneHasFailed(steps)) {
+                parts.failures().succeeded(WORK);
+            }
             return new Maintenance(steps, verified.damage());
         });
     }
@@ -115,7 +119,7 @@ public final class Upkeep {
         try {
             return check.verify();
         } catch (HsmException e) {
-            return new LogCheck.Result(failed(LOG, String.valueOf(e.getMessage())), 0, true);
+            return new LogCheck.Result(failed(LOG, report(e)), 0, true);
         }
     }
 
@@ -195,20 +199,29 @@ public final class Upkeep {
                 return true;
             });
         } catch (HsmException e) {
-            steps.add(failed("store", "this run could not be noted: " + e.getMessage()));
+            steps.add(failed("store", "this run could not be noted: " + report(e)));
         }
     }
 
-    private static Step attempt(String name, Supplier<Step> step) {
+    private Step attempt(String name, Supplier<Step> step) {
         try {
             return step.get();
         } catch (HsmException e) {
-            return failed(name, String.valueOf(e.getMessage()));
+            return failed(name, report(e));
         }
+    }
+
+    /** Logs a failure, and returns what a step may say of it. The call itself succeeds, so nothing else would log a bug. */
+    private String report(HsmException failure) {
+        return parts.failures().failed(WORK, failure);
     }
 
     private static Step failed(String name, String why) {
         return new Step(name, Outcome.FAILED, ForeignText.withFullStop(why));
+    }
+
+    private static boolean noneHasFailed(List<Step> steps) {
+        return steps.stream().noneMatch(step -> step.outcome() == Outcome.FAILED);
     }
 
     private static Step notTried(String name) {
