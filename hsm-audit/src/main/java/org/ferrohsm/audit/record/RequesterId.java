@@ -106,7 +106,7 @@ public final class RequesterId {
         return !Collections.disjoint(others, accounts());
     }
 
-    /** Whether it is this client, with whichever owners. */
+    /** Whether it is this client, with any owners. Every client has at least one. */
     public boolean isClient(String name) {
         return text.startsWith(clientLogin(name) + " ");
     }

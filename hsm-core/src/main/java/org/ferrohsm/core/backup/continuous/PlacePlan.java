@@ -34,14 +34,14 @@ record PlacePlan(
     private static final long SECOND = Duration.ofSeconds(1).toMillis();
     private static final long MINUTE = Duration.ofMinutes(1).toMillis();
     private static final long DAY = Duration.ofDays(1).toMillis();
-    private static final long TRIED_EVERY = Duration.ofHours(6).toMillis();
+    private static final long READ_BACK_EVERY = Duration.ofHours(6).toMillis();
     private static final int TAKEOVER_STEPS = 2;
     private static final int RECORDS_PER_INCREMENT = 20_000;
     private static final int MOST_INCREMENTS = 5000;
     private static final int MOST_LOST_PER_MINUTE = 5;
 
     /** Increments of fewer bytes never cause a new chain. Otherwise a small store would begin one after every few keys. */
-    private static final long LEAST_OUTWEIGHING = 16 << 20;
+    private static final long LEAST_BYTES_FOR_NEW_CHAIN = 16 << 20;
 
     /**
      * What the store says, in one transaction.
@@ -49,7 +49,7 @@ record PlacePlan(
      * @param obstacle why no increment can follow. There is one if the chain or the notes are missing
      * @param isOwn whether the chain ends in a record of this store's log
      * @param records the length of the log
-     * @param triedMillis when the chain was last read back in full
+     * @param readBackMillis when the chain was last read back in full
      */
     record Stored(
             @Nullable Chain chain,
@@ -57,7 +57,7 @@ record PlacePlan(
             boolean isOwn,
             long records,
             Optional<Notes> notes,
-            long triedMillis,
+            long readBackMillis,
             Optional<Lease> lease) {}
 
     /** The numbers of the last note, and of the last one that changed keys or rights. */
@@ -159,7 +159,7 @@ record PlacePlan(
             return REFUSE_CHAIN;
         }
         boolean needsChain = whyNewChain().isPresent();
-        if (!needsChain && !demand.wantsTrial && since(stored.triedMillis) < TRIED_EVERY) {
+        if (!needsChain && !demand.wantsTrial && since(stored.readBackMillis) < READ_BACK_EVERY) {
             return IDLE;
         }
         if (stored.lease
@@ -196,7 +196,7 @@ record PlacePlan(
             return stored.obstacle.filter(why ->
                     why != ChainReason.NO_NOTES || age >= MINUTE || isUrgentAfter(end.change()) || isWanted(end));
         }
-        if (end.bytes() - start.bytes() > Math.max(start.bytes(), LEAST_OUTWEIGHING)
+        if (end.bytes() - start.bytes() > Math.max(start.bytes(), LEAST_BYTES_FOR_NEW_CHAIN)
                 || end.number() >= MOST_INCREMENTS) {
             return Optional.of(ChainReason.OUTWEIGHED);
         }

@@ -193,7 +193,7 @@ final class PlaceRows {
         }
         state.chain = null;
         state.closed = "";
-        state.triedMillis = 0;
+        state.readBackMillis = 0;
     }
 
     private void saved(StoreWriter tx, PlaceState state, Chain chain) {

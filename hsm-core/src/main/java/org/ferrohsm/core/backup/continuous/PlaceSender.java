@@ -238,7 +238,7 @@ public final class PlaceSender {
                         state.saved(tx).isPresent(),
                         records,
                         journal.map(known -> new PlacePlan.Notes(known.last, known.urgent)),
-                        state.triedMillis,
+                        state.readBackMillis,
                         state.worker.equals(Scopes.STORE)
                                 ? Optional.empty()
                                 : Optional.of(new PlacePlan.Lease(state.worker.equals(process), state.workerMillis))),

@@ -35,7 +35,7 @@ final class PlaceState implements StateEntries.Encodable {
     String closed = "";
 
     /** When that chain was last read back in full. */
-    long triedMillis;
+    long readBackMillis;
 
     /** When a trial restore from this place last succeeded; 0 for never. */
     long restoredMillis;
@@ -97,7 +97,7 @@ final class PlaceState implements StateEntries.Encodable {
         out.writeBoolean(isSetUp);
         StateEntries.write(out, chain == null ? List.of() : List.of(chain));
         out.writeUTF(closed);
-        out.writeLong(triedMillis);
+        out.writeLong(readBackMillis);
         StateEntries.write(out, worker);
         out.writeLong(workerMillis);
         out.writeLong(workerChange);
@@ -113,7 +113,7 @@ final class PlaceState implements StateEntries.Encodable {
         isSetUp = in.readBoolean();
         chain = StateEntries.list(in, Chain::read).stream().findFirst().orElse(null);
         closed = in.readUTF();
-        triedMillis = in.readLong();
+        readBackMillis = in.readLong();
         worker = StateEntries.uuid(in);
         workerMillis = in.readLong();
         workerChange = in.readLong();

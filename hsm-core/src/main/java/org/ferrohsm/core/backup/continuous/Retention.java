@@ -90,7 +90,7 @@ final class Retention {
         }
         String kept = keptForSeals;
         rows.updateWith(current, (tx, state) -> {
-            state.triedMillis = now;
+            state.readBackMillis = now;
             state.keptForSeals = kept;
             state.failedTrial = "";
         });
@@ -114,7 +114,7 @@ final class Retention {
             String text = parts.failures().failed(trial, e);
             String why = AuditText.bounded("a trial restore of " + chain.prefix() + " failed: " + text);
             rows.updateWith(chain, (tx, state) -> {
-                state.triedMillis = now;
+                state.readBackMillis = now;
                 state.failedTrial = why;
                 // If a young chain fails, the next one would too, and so on without end.
                 if (e.fault() == Fault.DATA_INVALID && now - chain.start().millis() > YOUNG.toMillis()) {
