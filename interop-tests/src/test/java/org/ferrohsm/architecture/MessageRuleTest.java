@@ -45,8 +45,7 @@ class MessageRuleTest {
             entry("Printable.escape", "escapes control characters"),
             entry("PlainText.paragraph", "escapes control characters"),
             entry("KmsPlugin.answer", "keeps to the characters of a gRPC header"),
-            entry("ForeignText.onOneLine", "joins lines"),
-            entry("ForeignText.withFullStop", "ends a sentence"));
+            entry("ForeignText.onOneLine", "joins lines"));
 
     /** These read our own text, because the released protocols carry nothing else. Those messages must keep their words. */
     private static final Map<String, String> RELEASED = Map.ofEntries(
