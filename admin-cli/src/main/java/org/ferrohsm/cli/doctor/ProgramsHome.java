@@ -54,9 +54,7 @@ public final class ProgramsHome {
     private static Finding finding(String line) {
         if (line.startsWith(DaemonStatus.INTERNAL_ERROR)) {
             return Findings.warning(
-                    CHECK,
-                    line,
-                    "that is a bug in FerroHSM, or a lack of memory: please report it with that file, and then delete the file");
+                    CHECK, line, "that is a bug in FerroHSM, or a lack of memory: please report it with that file");
         }
         if (!Host.isLinux()
                 && (line.startsWith(DaemonStatus.FAILED_START) || line.contains(" " + DaemonStatus.NOWHERE))) {

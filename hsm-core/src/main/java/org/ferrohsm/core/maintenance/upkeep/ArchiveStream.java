@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * reading: a place must not take the beginning for the whole.
  */
 final class ArchiveStream extends InputStream {
-    private static final String WORK = "archiving the audit log";
+    static final String WORK = "archiving the audit log";
     private static final int BUFFER = 1 << 20;
 
     private final PipedInputStream pipe = new PipedInputStream(BUFFER);
@@ -56,11 +56,16 @@ final class ArchiveStream extends InputStream {
     }
 
     private int checked(int result) throws IOException {
+        requireIntact();
+        return result;
+    }
+
+    /** Throws the failure with which the writer has ended, if it has. */
+    void requireIntact() throws IOException {
         IOException known = failure;
         if (known != null) {
             throw known;
         }
-        return result;
     }
 
     /** This also ends the other thread. */

@@ -142,8 +142,14 @@ final class Archiving {
     private Maintenance.Archive archive(Requester requester, Pruning.Segment segment, Place place) throws IOException {
         ArchiveFile file = new ArchiveFile(parts.audit().id(), parts.log().first(), segment.end());
         MessageDigest sent = HostJce.sha256();
-        try (InputStream in = new ArchiveStream(segment, new StoreSource(parts.store(), null), parts.failures())) {
-            place.add(file.name(), new DigestInputStream(in, sent));
+        try (ArchiveStream in = new ArchiveStream(segment, new StoreSource(parts.store(), null), parts.failures())) {
+            try {
+                place.add(file.name(), new DigestInputStream(in, sent));
+            } catch (IOException e) {
+                // The place reports a failure to read the log as one of its own, with the wrong advice.
+                in.requireIntact();
+                throw e;
+            }
         }
         try {
             KeptArchive kept = KeptArchive.of(file.name(), place.read(file.name()));
@@ -187,7 +193,8 @@ final class Archiving {
                 Files.deleteIfExists(zip);
             }
         } catch (IOException | HsmException e) {
-            return List.of("ended requests and receipts stay until the next archive: " + e.getMessage());
+            return List.of("ended requests and receipts stay until the next archive: "
+                    + parts.failures().failed(ArchiveStream.WORK, e));
         }
     }
 
@@ -231,6 +238,7 @@ final class Archiving {
             }
         } catch (IOException | HsmException e) {
             // Readers pass over it once there is a longer one.
+            parts.failures().failed(ArchiveStream.WORK, e);
         }
     }
 }
