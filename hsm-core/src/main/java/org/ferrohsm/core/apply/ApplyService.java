@@ -213,9 +213,7 @@ public final class ApplyService {
                 if (isRefused(last)) {
                     throw NamedKeys.conflict();
                 }
-                List<String> granted = Stream.concat(grants.stream(), plan.gainedFetches.stream())
-                        .toList();
-                Optional<UUID> waiting = writer.submit(plan.change(), granted, plan.lostFetches, steps.get());
+                Optional<UUID> waiting = writer.submit(plan.change(), grants, plan.fetches(), steps.get());
                 if (waiting.isPresent()) {
                     last.filter(lost -> lost.state() == RequestState.APPROVED)
                             .ifPresent(

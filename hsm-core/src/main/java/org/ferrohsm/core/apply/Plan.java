@@ -58,10 +58,10 @@ public final class Plan {
     boolean isComplete = true;
 
     /** Which keys clients can no longer fetch, where the change's text does not show it. */
-    final List<String> lostFetches = new ArrayList<>();
+    private final List<String> lostFetches = new ArrayList<>();
 
     /** Which keys clients can fetch because of a new owner. */
-    final List<String> gainedFetches = new ArrayList<>();
+    private final List<String> gainedFetches = new ArrayList<>();
 
     /** On a new policy. Once it is in force, the verdict on its keys says the same. */
     private final List<String> warnings = new ArrayList<>();
@@ -124,6 +124,11 @@ public final class Plan {
     public static Outcome forNewToken(DeclaredToken file, Options options, Instant now) {
         Plan plan = new Plan(file, TokenState.nothing(now), options);
         return plan.outcome(plan.isComplete ? Status.PLANNED : Status.INCOMPLETE, Optional.empty());
+    }
+
+    /** Which keys clients gain or lose. The gains come first, so that losses cannot push one out of a request. */
+    List<String> fetches() {
+        return Stream.concat(gainedFetches.stream(), lostFetches.stream()).toList();
     }
 
     ChangeText change() {

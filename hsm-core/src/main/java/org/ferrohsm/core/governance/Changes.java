@@ -190,19 +190,19 @@ public final class Changes {
         /**
          * Makes a change if it is approved, or if there is no policy. A token has one open change, so any other ends.
          *
-         * @param granted what the change grants. Under version 2 of the policy, all of it must fit into the request
-         * @param losses the keys that clients can no longer fetch. They need not fit, because a policy cannot be applied in parts
+         * @param granted what {@link #rehearse} has returned. Under version 2 of the policy, all of it must fit into the request
+         * @param fetches which keys clients gain or lose. They need not fit, because a policy cannot be applied in parts
          * @param steps makes those that are not about the policy or the approvers
          * @return the request that it waits for; empty if it has been made
          */
         public Optional<UUID> submit(
-                ChangeText change, List<String> granted, List<String> losses, Consumer<Writer> steps) {
+                ChangeText change, List<String> granted, List<String> fetches, Consumer<Writer> steps) {
             byte[] digest = change.digest();
             List<AuditEvent.Builder> ended = supersede(
                     request -> !Arrays.equals(request.subject().data(), digest), "another change has taken its place");
             Optional<RequestRecord> open =
                     state.request(change).filter(each -> !each.state().isOver());
-            GovernedAction governedAction = action(change, granted, losses, open);
+            GovernedAction governedAction = action(change, granted, fetches, open);
             People after = change.peopleAfter(state.people());
             Optional<ActivePolicy> deciding = state.policy()
                     .or(() -> change.newPolicy()
@@ -252,7 +252,7 @@ public final class Changes {
 
         /** The result is the same whoever carries a change out, so a node under another account uses the open request too. */
         private GovernedAction action(
-                ChangeText change, List<String> granted, List<String> losses, Optional<RequestRecord> open) {
+                ChangeText change, List<String> granted, List<String> fetches, Optional<RequestRecord> open) {
             Requester requester = open.map(record -> record.request().subject().requester())
                     .map(id -> new Requester(requestedBy.actor(), requestedBy.purpose(), requestedBy.session(), id))
                     .orElse(requestedBy);
@@ -261,7 +261,7 @@ public final class Changes {
                     requester,
                     AuditAction.CHANGE_APPLY,
                     GovernedOperation.CHANGE,
-                    Grants.after(FirstPolicy.describe(change.summary(), slots, tx, governanceState), granted, losses));
+                    Grants.after(FirstPolicy.describe(change.summary(), slots, tx, governanceState), fetches, granted));
         }
 
         private List<AuditEvent.Builder> make(

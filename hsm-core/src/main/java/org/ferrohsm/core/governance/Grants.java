@@ -4,8 +4,8 @@ package org.ferrohsm.core.governance;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.StringJoiner;
-import java.util.stream.Stream;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 
 /** Adds what a change grants to its description. A request that is too long could not be read again, and would block all others. */
 public final class Grants {
@@ -16,23 +16,23 @@ public final class Grants {
 
     /** The description with as many clauses as fit, and the number of the rest. */
     public static String after(String description, List<String> clauses) {
-        return after(description, clauses, List.of());
+        return description + shown(clauses, rest -> "it grants " + rest + " more things, which do not fit here");
     }
 
-    /** Also adds {@code remarks} on what clients can fetch. They get only the room that is left, so that they cannot hide a grant. */
-    static String after(String description, List<String> grants, List<String> remarks) {
-        List<String> clauses = Stream.concat(grants.stream(), remarks.stream()).toList();
-        int shown = fitting(clauses);
-        int omittedRemarks = Math.min(clauses.size() - shown, remarks.size());
-        StringJoiner text = new StringJoiner(SEPARATOR).add(description);
-        clauses.subList(0, shown).forEach(text::add);
-        if (shown < grants.size()) {
-            text.add("it grants " + (grants.size() - shown) + " more things, which do not fit here");
-        }
-        if (omittedRemarks > 0) {
-            text.add("further changes to what clients can fetch, which do not fit here: " + omittedRemarks);
-        }
-        return text.toString();
+    /** Puts what clients can fetch, or no longer fetch, before the grants. Each list has its own room, so neither can hide the other. */
+    static String after(String description, List<String> fetches, List<String> grants) {
+        return after(
+                description
+                        + shown(
+                                fetches,
+                                rest -> "further changes to what clients can fetch, which do not fit here: " + rest),
+                grants);
+    }
+
+    private static String shown(List<String> clauses, IntFunction<String> rest) {
+        int count = fitting(clauses);
+        String text = clauses.stream().limit(count).map(SEPARATOR::concat).collect(Collectors.joining());
+        return count == clauses.size() ? text : text + SEPARATOR + rest.apply(clauses.size() - count);
     }
 
     static boolean fit(List<String> clauses) {

@@ -100,7 +100,7 @@ public final class Registry {
      * @param leaving the login of the client whose open requests end with the change, or empty
      * @param more other rows that are stored with it, by name
      * @param grants what follows from it, which approvers read after the description
-     * @param remarks what approvers read after the grants. An approval is not bound to them, so other releases find its request
+     * @param remarks which keys a client gains or loses. An approval is not bound to them, so other releases find its request
      * @param isCredential whether it also needs approval where the policy administers {@link GovernedOperation#CREDENTIAL}
      * @param also runs in the transaction that stores the row
      */
@@ -153,7 +153,7 @@ public final class Registry {
         }
 
         private String inFull() {
-            return Grants.after(description, grants, remarks);
+            return Grants.after(description, remarks, grants);
         }
 
         /** A copy with its grants in the description, to which an approval is bound. */

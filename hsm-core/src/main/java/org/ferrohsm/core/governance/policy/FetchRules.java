@@ -4,10 +4,13 @@ package org.ferrohsm.core.governance.policy;
 
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.admin.ClientOperations.Client;
@@ -86,7 +89,12 @@ public final class FetchRules {
     /** What the rules take from a client if the policy changes, or its owners, or both. */
     public static Optional<String> loss(
             Optional<PolicyDocument> policyBefore, Fetcher before, PolicyDocument policyAfter, Fetcher after) {
-        return lostKey(policyBefore, before, policyAfter, after)
+        return examples(policyAfter, before.patterns, after.patterns)
+                .filter(key -> policyBefore
+                        .flatMap(policy -> denial(policy, before, key))
+                        .isEmpty())
+                .filter(key -> denial(policyAfter, after, key).isPresent())
+                .findFirst()
                 .map(key -> "the client " + after.name + " can then no longer fetch its " + keysLike(key) + " ("
                         + denial(policyAfter, after, key).orElseThrow() + ")");
     }
@@ -97,20 +105,19 @@ public final class FetchRules {
         if (before.owners.equals(after.owners)) {
             return Optional.empty();
         }
-        // A gain is what the client would lose by the opposite change.
-        return lostKey(Optional.of(policyAfter), after, policyBefore, before)
-                .map(key -> "the client " + after.name + " can then fetch its " + keysLike(key));
-    }
-
-    /** An example of the keys that a client has in two states, and that the rules deny it only in the second. */
-    private static Optional<KeyFacts> lostKey(
-            Optional<PolicyDocument> firstPolicy, Fetcher first, PolicyDocument secondPolicy, Fetcher second) {
-        return examples(secondPolicy, first.patterns, second.patterns)
-                .filter(key -> firstPolicy
-                        .flatMap(policy -> denial(policy, first, key))
-                        .isEmpty())
-                .filter(key -> denial(secondPolicy, second, key).isPresent())
-                .findFirst();
+        // It names every example, because the requester chooses the patterns, and could put a harmless one first.
+        Map<String, KeyFacts> gained = new LinkedHashMap<>();
+        Stream.of(policyBefore, policyAfter)
+                .flatMap(policy -> examples(policy, after.patterns, after.patterns))
+                .filter(key -> denial(policyBefore, before, key).isPresent()
+                        && denial(policyAfter, after, key).isEmpty())
+                .forEach(key -> gained.putIfAbsent(key.label(), key));
+        return gained.isEmpty()
+                ? Optional.empty()
+                : Optional.of(gained.values().stream()
+                        .map(FetchRules::keysLike)
+                        .collect(
+                                Collectors.joining(", its ", "the client " + after.name + " can then fetch its ", "")));
     }
 
     private static String keysLike(KeyFacts example) {

@@ -59,8 +59,13 @@ class FetchRuleForOwnerTest {
     }
 
     private String replaceOwners(String options) {
+        return replaceOwners(options, "db/*");
+    }
+
+    private String replaceOwners(String options, String patterns) {
         return server.node
-                .asOfficer("client add db --replace " + options + " --allow {} --keys db/*", KeyServer.EVERY_RIGHT)
+                .asOfficer(
+                        "client add db --replace " + options + " --allow {} --keys {}", KeyServer.EVERY_RIGHT, patterns)
                 .text();
     }
 
@@ -196,6 +201,31 @@ class FetchRuleForOwnerTest {
         server.govern(fetchFor("ops"));
 
         assertLacks("no longer", replaceOwners("--owner dba --owner ops"));
+        assertSays(GAIN, requests());
+    }
+
+    @Test
+    void a_harmless_first_pattern_does_not_stand_for_the_whole_gain() {
+        server.govern(fetchFor("ops"));
+
+        replaceOwners("--owner ops", "db/scratch,db/*");
+
+        assertSays("the client db can then fetch its keys db/scratch, its keys db/*", requests());
+    }
+
+    @Test
+    void other_grants_that_fill_a_request_do_not_hide_a_gain() {
+        server.govern(fetchFor("ops"));
+
+        replaceOwners(
+                IntStream.range(0, 17).mapToObj(i -> "--owner o" + i + " ").collect(Collectors.joining())
+                        + "--owner ops",
+                "db/*"
+                        + IntStream.range(0, 9)
+                                .mapToObj(i -> ",db/" + i + "x".repeat(55))
+                                .collect(Collectors.joining()));
+
+        assertSays("more things, which do not fit here", requests());
         assertSays(GAIN, requests());
     }
 
