@@ -4,12 +4,8 @@ package org.ferrohsm.core.boot;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import org.ferrohsm.audit.failure.FailureLog;
-import org.ferrohsm.audit.failure.UnexpectedFailure;
 import org.ferrohsm.audit.log.Anchoring;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
@@ -22,6 +18,7 @@ import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fixture.HsmFixture;
+import org.ferrohsm.core.fixture.RecordingFailureLog;
 import org.ferrohsm.core.fixture.SteppedTime;
 import org.ferrohsm.core.profile.ProfileRules;
 import org.ferrohsm.core.quota.Quota;
@@ -33,7 +30,7 @@ import org.ferrohsm.store.api.ObjectRow;
 
 /** The services of a store as a runtime wires them, but without its background threads, and with a time that only the test moves. */
 public final class SteppedNode implements AutoCloseable {
-    /** What the failure log was told: "WORK failed" where a series begins, and "WORK works again" where it ends. */
+    /** What its {@link RecordingFailureLog} was told. */
     public final List<String> logged = new ArrayList<>();
 
     private final LayeredStore store;
@@ -43,8 +40,8 @@ public final class SteppedNode implements AutoCloseable {
     public SteppedNode(Path folder, Map<String, String> settings, SteppedTime time) {
         Map<String, String> environment =
                 Map.of("HOME", folder.toString(), "FERROHSM_STORE", "sqlite:" + folder.resolve("store.db"));
-        HsmConfig config =
-                TestTokens.withCheapPins(HsmConfig.load(environment, settings)).withFailureLog(new Recorder());
+        HsmConfig config = TestTokens.withCheapPins(HsmConfig.load(environment, settings))
+                .withFailureLog(new RecordingFailureLog(logged));
         EngineParts computing = EngineParts.of(config, new FailedSelfTests(config, time));
         store = StoreOpener.unseal(config, StoreOpener.open(config, time, time::nanos), config.unsealer(), time::nanos);
         parts = new ServiceParts(config, computing, store, time, time::nanos, ProfileRules::of);
@@ -106,24 +103,5 @@ public final class SteppedNode implements AutoCloseable {
         backups().close();
         parts.auditing.log().close();
         store.close();
-    }
-
-    private final class Recorder implements FailureLog {
-        private final Set<String> failing = new HashSet<>();
-
-        @Override
-        public synchronized String failed(String work, Throwable failure) {
-            if (failing.add(work)) {
-                logged.add(work + " failed");
-            }
-            return UnexpectedFailure.describe(failure);
-        }
-
-        @Override
-        public synchronized void succeeded(String work) {
-            if (failing.remove(work)) {
-                logged.add(work + " works again");
-            }
-        }
     }
 }

@@ -34,7 +34,6 @@ final class ArchiveStream extends InputStream {
         try (out) {
             try {
                 segment.write(log, out);
-                failures.succeeded(WORK);
             } catch (IOException | RuntimeException | Error e) {
                 // An IOException usually means only that the reader has given up.
                 String why = e instanceof IOException ? e.getMessage() : failures.failed(WORK, e);

@@ -163,8 +163,12 @@ final class Archiving {
                             report.asArchive(AuditText.bounded(file.nameIn(place))),
                             (about, change) -> parts.approvals()
                                     .record(requester, about, change.andThen(tx -> remember(tx, kept)))));
-            warnings.addAll(moveAttachments(file, place));
+            List<String> notMoved = moveAttachments(file, place);
+            warnings.addAll(notMoved);
             parts.store().reclaimSpace();
+            if (notMoved.isEmpty()) {
+                parts.failures().succeeded(ArchiveStream.WORK);
+            }
             return new Maintenance.Archive(file.nameIn(place), file.first(), file.end(), warnings);
         } catch (IOException | HsmException e) {
             discardUnused(file, place);

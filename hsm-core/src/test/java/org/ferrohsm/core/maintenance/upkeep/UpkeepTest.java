@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.ferrohsm.audit.log.Segments;
 import org.ferrohsm.audit.record.AuditAction;
@@ -37,6 +38,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fixture.BackedUpStore;
 import org.ferrohsm.core.fixture.GovernedToken;
 import org.ferrohsm.core.fixture.HsmFixture;
+import org.ferrohsm.core.fixture.RecordingFailureLog;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Caller;
 import org.ferrohsm.core.session.Session;
@@ -156,6 +158,26 @@ class UpkeepTest {
             assertEquals("done done due done skipped", outcomes(fixture));
             assertEquals(0, first(fixture));
         }
+    }
+
+    @Test
+    void a_failed_step_reaches_the_failure_log_although_the_call_succeeds() throws IOException {
+        List<String> logged = new CopyOnWriteArrayList<>();
+        store.failures = new RecordingFailureLog(logged);
+        store.settings.put("audit.archive.records", "1");
+        try (HsmFixture fixture = store.openWithToken()) {
+            fixture.hsm.continuousBackups().flush();
+            Files.move(place, elsewhere.resolve("away"));
+            assertEquals(Outcome.FAILED, step(fixture, Upkeep.ARCHIVE).outcome());
+            Files.move(elsewhere.resolve("away"), place);
+        }
+        try (HsmFixture fixture = store.open()) {
+            BackedUpStore.save(fixture);
+            assertEquals("done done done done done", outcomes(fixture));
+        }
+        assertEquals(
+                List.of("maintenance failed", "maintenance works again"),
+                logged.stream().filter(line -> line.startsWith("maintenance")).toList());
     }
 
     @Test
