@@ -46,9 +46,6 @@ import org.ferrohsm.store.api.StoreWriter;
 public final class Administration {
     private static final String PEOPLE_PURPOSE = "ferrohsm-people-v1";
 
-    /** A request's description has room for so many. */
-    private static final int MOST_LOSSES = 2;
-
     private final Governance governance;
 
     public Administration(Governance governance) {
@@ -84,11 +81,10 @@ public final class Administration {
                     AuditAction.POLICY_CHANGE,
                     GovernedOperation.POLICY,
                     FirstPolicy.describe(
-                            "put version " + policy.version() + " of the policy in force"
-                                    + FetchRules.losses(present.map(ActivePolicy::policy), policy, clients).stream()
-                                            .limit(MOST_LOSSES)
-                                            .map(loss -> "; " + loss)
-                                            .collect(Collectors.joining()),
+                            Grants.after(
+                                    "put version " + policy.version() + " of the policy in force",
+                                    FetchRules.losses(present.map(ActivePolicy::policy), policy, clients),
+                                    List.of()),
                             governance.slots(),
                             tx,
                             state));

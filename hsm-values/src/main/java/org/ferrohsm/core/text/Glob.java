@@ -3,6 +3,7 @@
 package org.ferrohsm.core.text;
 
 import java.util.List;
+import java.util.Optional;
 
 /** Patterns in which {@code *} matches any characters. */
 public final class Glob {
@@ -27,9 +28,29 @@ public final class Glob {
                 && (suffix(one).endsWith(suffix(other)) || suffix(other).endsWith(suffix(one)));
     }
 
+    /** A text that matches both patterns, if there is one. If one pattern contains the other, it is the narrower one. */
+    public static Optional<String> commonMatch(String one, String other) {
+        if (!overlap(one, other)) {
+            return Optional.empty();
+        }
+        if (like(one, other) || like(other, one)) {
+            return Optional.of(like(one, other) ? other : one);
+        }
+        return Optional.of(
+                longer(prefix(one), prefix(other)) + middle(one) + middle(other) + longer(suffix(one), suffix(other)));
+    }
+
     /** What every match begins with. */
     public static String prefix(String pattern) {
         return pattern.split("\\*", 2)[0];
+    }
+
+    private static String middle(String pattern) {
+        return pattern.substring(pattern.indexOf('*'), pattern.lastIndexOf('*') + 1);
+    }
+
+    private static String longer(String one, String other) {
+        return one.length() >= other.length() ? one : other;
     }
 
     private static String suffix(String pattern) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class GlobTest {
@@ -21,6 +22,21 @@ class GlobTest {
                 assertEquals(
                         matches.stream().anyMatch(text -> Glob.matchesAny(List.of(other), text)),
                         Glob.overlap(one, other),
+                        one + " " + other);
+            }
+        }
+    }
+
+    @Test
+    void patterns_that_overlap_have_a_common_match() {
+        List<String> patterns = words("ab*", 5);
+        for (String one : patterns) {
+            for (String other : patterns) {
+                assertEquals(
+                        Glob.overlap(one, other) ? Optional.of(true) : Optional.empty(),
+                        Glob.commonMatch(one, other)
+                                .map(text ->
+                                        Glob.matchesAny(List.of(one), text) && Glob.matchesAny(List.of(other), text)),
                         one + " " + other);
             }
         }

@@ -38,6 +38,16 @@ public final class FetchRules {
         }
     }
 
+    /** A label that stands for others. {@code patterns} says for which, such as "db-*" or "db-* that match *-old". */
+    private record Sample(String label, String patterns) {}
+
+    /** A key with the label of a {@link Sample}. */
+    private record Example(KeyFacts key, String patterns) {
+        String describe() {
+            return (key.tags().isEmpty() ? "" : "tagged ") + "keys " + patterns;
+        }
+    }
+
     private FetchRules() {}
 
     /** What a fetch gives besides the key. {@code permits} says which attributes for uses the key has. */
@@ -90,13 +100,13 @@ public final class FetchRules {
     public static Optional<String> loss(
             Optional<PolicyDocument> policyBefore, Fetcher before, PolicyDocument policyAfter, Fetcher after) {
         return examples(policyAfter, before.patterns, after.patterns)
-                .filter(key -> policyBefore
-                        .flatMap(policy -> denial(policy, before, key))
+                .filter(example -> policyBefore
+                        .flatMap(policy -> denial(policy, before, example))
                         .isEmpty())
-                .filter(key -> denial(policyAfter, after, key).isPresent())
+                .filter(example -> denial(policyAfter, after, example).isPresent())
                 .findFirst()
-                .map(key -> "the client " + after.name + " can then no longer fetch its " + keysLike(key) + " ("
-                        + denial(policyAfter, after, key).orElseThrow() + ")");
+                .map(example -> "the client " + after.name + " can then no longer fetch its " + example.describe()
+                        + " (" + denial(policyAfter, after, example).orElseThrow() + ")");
     }
 
     /** What the rules give to a client whose owners change. The policy may change with them. */
@@ -106,22 +116,18 @@ public final class FetchRules {
             return Optional.empty();
         }
         // It names every example, because the requester chooses the patterns, and could put a harmless one first.
-        Map<String, KeyFacts> gained = new LinkedHashMap<>();
+        Map<String, Example> gained = new LinkedHashMap<>();
         Stream.of(policyBefore, policyAfter)
                 .flatMap(policy -> examples(policy, after.patterns, after.patterns))
-                .filter(key -> denial(policyBefore, before, key).isPresent()
-                        && denial(policyAfter, after, key).isEmpty())
-                .forEach(key -> gained.putIfAbsent(key.label(), key));
+                .filter(example -> denial(policyBefore, before, example).isPresent()
+                        && denial(policyAfter, after, example).isEmpty())
+                .forEach(example -> gained.putIfAbsent(example.patterns, example));
         return gained.isEmpty()
                 ? Optional.empty()
                 : Optional.of(gained.values().stream()
-                        .map(FetchRules::keysLike)
+                        .map(Example::describe)
                         .collect(
                                 Collectors.joining(", its ", "the client " + after.name + " can then fetch its ", "")));
-    }
-
-    private static String keysLike(KeyFacts example) {
-        return (example.tags().isEmpty() ? "" : "tagged ") + "keys " + example.label();
     }
 
     /** What a client loses by a change of its rights or patterns, or by its removal if {@code after} is empty. */
@@ -151,21 +157,38 @@ public final class FetchRules {
     }
 
     /** At a fixed moment, so that every approver reads the same. */
-    private static Optional<String> denial(PolicyDocument policy, Fetcher client, KeyFacts key) {
-        return denial(policy, client.requester(), key, USES_OF_HELD_KEYS::contains, Instant.EPOCH);
+    private static Optional<String> denial(PolicyDocument policy, Fetcher client, Example example) {
+        return denial(policy, client.requester(), example.key, USES_OF_HELD_KEYS::contains, Instant.EPOCH);
     }
 
     /** Keys that match both lists of patterns. A pattern stands for the labels that it matches, since it matches itself. */
-    private static Stream<KeyFacts> examples(PolicyDocument policy, List<String> some, List<String> others) {
-        List<String> labels = Stream.concat(
-                        Stream.of(some, others), policy.rules().stream().map(PolicyRule::labels))
-                .flatMap(List::stream)
-                .filter(label -> Glob.matchesAny(some, label) && Glob.matchesAny(others, label))
+    private static Stream<Example> examples(PolicyDocument policy, List<String> some, List<String> others) {
+        List<Sample> samples = samples(
+                        policy,
+                        Stream.concat(some.stream(), others.stream()).distinct().toList())
+                .filter(sample -> Glob.matchesAny(some, sample.label) && Glob.matchesAny(others, sample.label))
                 .distinct()
                 .toList();
         return Stream.concat(Stream.of(Set.<String>of()), policy.tags().stream().map(Set::of))
-                .flatMap(tags -> labels.stream()
-                        .flatMap(label -> Stream.of(Cko.CKO_SECRET_KEY, Cko.CKO_PRIVATE_KEY)
-                                .map(objectClass -> new KeyFacts(tags, objectClass, label))));
+                .flatMap(tags -> samples.stream()
+                        .flatMap(sample -> Stream.of(Cko.CKO_SECRET_KEY, Cko.CKO_PRIVATE_KEY)
+                                .map(objectClass ->
+                                        new Example(new KeyFacts(tags, objectClass, sample.label), sample.patterns))));
+    }
+
+    /** A label for each of a client's patterns, and for each overlap of one with a pattern of a rule. */
+    private static Stream<Sample> samples(PolicyDocument policy, List<String> patterns) {
+        return Stream.concat(
+                patterns.stream().map(pattern -> new Sample(pattern, pattern)),
+                policy.rules().stream()
+                        .flatMap(rule -> rule.labels().stream())
+                        .flatMap(ofRule -> patterns.stream().flatMap(ofClient -> overlap(ofClient, ofRule).stream())));
+    }
+
+    private static Optional<Sample> overlap(String ofClient, String ofRule) {
+        return Glob.commonMatch(ofClient, ofRule)
+                .map(label -> new Sample(
+                        label,
+                        label.equals(ofClient) || label.equals(ofRule) ? label : ofClient + " that match " + ofRule));
     }
 }

@@ -214,6 +214,34 @@ class FetchRuleForOwnerTest {
     }
 
     @Test
+    void a_gain_is_announced_if_the_patterns_of_the_client_and_the_rule_only_overlap() {
+        server.govern(fetchFor("ops").replace("db/*", "db/prod-*"));
+
+        replaceOwners("--owner ops", "db/tmp-*,db/*master");
+
+        assertSays("the client db can then fetch its keys db/*master that match db/prod-*", requests());
+    }
+
+    @Test
+    void a_loss_is_announced_if_the_patterns_of_the_client_and_the_rule_only_overlap() {
+        server.govern(fetchFor("dba").replace("db/*", "*/master"));
+
+        assertSays("Warning: " + LOSS + " that match */master", replaceOwners("--owner ops"));
+        assertSays(LOSS + " that match */master", requests());
+    }
+
+    @Test
+    void the_request_for_a_policy_names_every_client_that_loses_keys() {
+        List<String> clients = addClients(3);
+        server.govern(fetchFor("dba"));
+
+        server.node.asOfficer("policy apply {}", nextPolicy(1, fetchFor("ops")));
+
+        String shown = requests();
+        clients.forEach(name -> assertSays("the client " + name + " can then no longer fetch", shown));
+    }
+
+    @Test
     void other_grants_that_fill_a_request_do_not_hide_a_gain() {
         server.govern(fetchFor("ops"));
 
