@@ -28,7 +28,7 @@ public final class Glob {
                 && (suffix(one).endsWith(suffix(other)) || suffix(other).endsWith(suffix(one)));
     }
 
-    /** A text that matches both patterns, if there is one. If one pattern contains the other, it is the narrower one. */
+    /** Internal. A text that matches both patterns, if any: the narrower pattern, if one contains the other. */
     public static Optional<String> commonMatch(String one, String other) {
         if (!overlap(one, other)) {
             return Optional.empty();
