@@ -10,6 +10,7 @@ import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.ferrohsm.cli.app.FerroHsm;
+import org.ferrohsm.cli.command.Backend;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.LineRunner;
 import org.ferrohsm.cli.input.ConsoleTerminal;
@@ -53,7 +54,18 @@ public final class Main {
         return run(arguments, environment, out, err, terminal, Host::isOutputPipe);
     }
 
-    /** The same where a reader that has gone away is {@code expected}. */
+    /** Runs the command with another backend. */
+    public static int run(
+            String[] arguments,
+            Map<String, String> environment,
+            PrintWriter out,
+            PrintWriter err,
+            Terminal terminal,
+            Backend backend) {
+        return run(arguments, environment, out, err, terminal, Host::isOutputPipe, null, backend);
+    }
+
+    /** Runs the command where a reader that has gone away is {@code expected}. */
     static int run(
             String[] arguments,
             Map<String, String> environment,
@@ -61,7 +73,7 @@ public final class Main {
             PrintWriter err,
             Terminal terminal,
             BooleanSupplier expected) {
-        return run(arguments, environment, out, err, terminal, expected, null);
+        return run(arguments, environment, out, err, terminal, expected, null, Backend.REAL);
     }
 
     private static int run(
@@ -71,10 +83,11 @@ public final class Main {
             PrintWriter err,
             Terminal terminal,
             BooleanSupplier expected,
-            @Nullable Invocation shell) {
+            @Nullable Invocation shell,
+            Backend backend) {
         LineRunner runner = (parent, words, surroundings, person) ->
-                run(words.toArray(String[]::new), surroundings, out, err, person, expected, parent);
-        try (Invocation invocation = new Invocation(environment, out, err, terminal, runner, shell)) {
+                run(words.toArray(String[]::new), surroundings, out, err, person, expected, parent, backend);
+        try (Invocation invocation = new Invocation(environment, out, err, terminal, runner, shell, backend)) {
             return execute(invocation, arguments, expected);
         }
     }

@@ -30,6 +30,7 @@ public final class Invocation implements AutoCloseable {
     private final PrintWriter err;
     private final Terminal terminal;
     private final LineRunner runner;
+    private final Backend backend;
     private final GlobalOptions options = new GlobalOptions();
     private final UnsavedStop unsaved = new UnsavedStop();
     private final @Nullable Invocation shell;
@@ -39,7 +40,14 @@ public final class Invocation implements AutoCloseable {
 
     /** An invocation that runs no others. */
     public Invocation(Map<String, String> environment, PrintWriter out, PrintWriter err, Terminal terminal) {
-        this(environment, out, err, terminal, (parent, words, surroundings, person) -> ExitCode.USAGE.code(), null);
+        this(
+                environment,
+                out,
+                err,
+                terminal,
+                (parent, words, surroundings, person) -> ExitCode.USAGE.code(),
+                null,
+                Backend.REAL);
     }
 
     /** If this is a line of a {@code shell}, the shell's {@code --secret} opens the store unless the line has its own. */
@@ -49,7 +57,9 @@ public final class Invocation implements AutoCloseable {
             PrintWriter err,
             Terminal terminal,
             LineRunner runner,
-            @Nullable Invocation shell) {
+            @Nullable Invocation shell,
+            Backend backend) {
+        this.backend = backend;
         this.shell = shell;
         this.runner = runner;
         this.environment = environment;
@@ -121,7 +131,7 @@ public final class Invocation implements AutoCloseable {
                     "`remote` or FERROHSM_REMOTE names " + values.remote().get()
                             + ", so this machine is a network client: run this command on a node, or remove that setting");
         }
-        HsmConfig config = HsmConfig.of(values);
+        HsmConfig config = backend.configure(values);
         Invocation holder = shell == null || options.secrets.isGiven() ? this : shell;
         return holder.options.secrets.isGiven() ? config.withSecrets(holder::secrets) : config;
     }
@@ -188,7 +198,7 @@ public final class Invocation implements AutoCloseable {
     private Hsm open(Function<HsmConfig, Optional<Hsm>> privateDaemon) {
         HsmConfig config = config();
         DaemonLookup lookup = new DaemonLookup(config, this::remark);
-        Optional<Hsm> machine = lookup.ofMachine();
+        Optional<Hsm> machine = backend.daemon().map(Hsm::new).or(lookup::ofMachine);
         Optional<Hsm> own = machine.isPresent() ? Optional.empty() : privateDaemon.apply(config);
         // A private daemon has this configuration, so only another can leave settings without effect.
         Optional<Hsm> other = own.isPresent() ? Optional.empty() : machine.or(lookup::ofSealedStore);
@@ -217,7 +227,10 @@ public final class Invocation implements AutoCloseable {
 
     /** The daemon's tokens, for the caller to close; empty if the command is to open the store itself. */
     public Optional<Hsm> daemon() {
-        return new DaemonLookup(config(), this::remark).find().map(hsm -> hsm.waiting(approvals()));
+        return backend.daemon()
+                .map(Hsm::new)
+                .or(new DaemonLookup(config(), this::remark)::find)
+                .map(hsm -> hsm.waiting(approvals()));
     }
 
     /** All daemons that serve the store, for the caller to close. */

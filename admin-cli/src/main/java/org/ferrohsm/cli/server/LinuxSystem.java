@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.ferrohsm.cli.command.Backend;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.output.CliException;
@@ -176,6 +177,7 @@ final class LinuxSystem implements ServerSystem {
                 invocation.err(),
                 invocation.terminal(),
                 invocation.runner(),
-                invocation);
+                invocation,
+                Backend.REAL);
     }
 }

@@ -149,6 +149,11 @@ public final class AnchorSender {
         }
     }
 
+    /** Waits for the current round, which reports its own failures. */
+    void awaitRound() {
+        round.exceptionally(reported -> Optional.empty()).join();
+    }
+
     boolean isPending() {
         return store.read(spool::state).pending() > 0;
     }

@@ -167,6 +167,12 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
         senders.forEach(AnchorSender::startIfDue);
     }
 
+    /** Does what {@link #deliverInBackground} starts, and waits for it. */
+    public void deliverDue() {
+        deliverInBackground();
+        senders.forEach(AnchorSender::awaitRound);
+    }
+
     /**
      * Makes sure that every anchor gets {@code newest}, even one that was configured after it was made, and returns the status of each. An
      * anchor that does not have it afterwards has a problem or pending checkpoints.

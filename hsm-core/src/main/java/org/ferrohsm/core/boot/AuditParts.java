@@ -56,7 +56,7 @@ record AuditParts(
                 Duration.ofSeconds(config.values().number(ConfigKey.AUDIT_CHECKPOINT_SECONDS)));
     }
 
-    AuditWorker startWorker(FailureLog failures) {
+    AuditWorker worker(FailureLog failures) {
         return new AuditWorker(checkpoints, checkpointInterval, anchoring, log, leases, events, failures);
     }
 

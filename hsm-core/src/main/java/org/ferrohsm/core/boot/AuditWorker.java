@@ -58,18 +58,30 @@ final class AuditWorker implements AutoCloseable {
         this.failures = failures;
         this.thread = new Thread(this::run, "ferrohsm-audit");
         thread.setDaemon(true);
+    }
+
+    void start() {
         thread.start();
+    }
+
+    /** Does one second's work in place of the thread, and waits for the anchors. */
+    void step() {
+        step(anchoring::deliverDue);
+    }
+
+    private void step(Runnable delivery) {
+        boolean signed = attempt(CHECKPOINTS, this::work);
+        if (attempt(DELIVERY, delivery) && signed) {
+            failing = false;
+        }
+        attemptIndexing(this::index);
     }
 
     private void run() {
         try {
             attempt(DELIVERY, anchoring::deliverInBackground);
             while (!ending.await(1, TimeUnit.SECONDS)) {
-                boolean signed = attempt(CHECKPOINTS, this::work);
-                if (attempt(DELIVERY, anchoring::deliverInBackground) && signed) {
-                    failing = false;
-                }
-                attemptIndexing(this::index);
+                step(anchoring::deliverInBackground);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

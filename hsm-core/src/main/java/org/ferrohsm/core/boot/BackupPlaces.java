@@ -6,7 +6,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.ferrohsm.core.backup.place.BucketPlace;
-import org.ferrohsm.core.backup.place.FolderPlace;
 import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.http.Endpoint;
@@ -35,7 +34,7 @@ public final class BackupPlaces {
     public static Place of(HsmConfig config, String name) {
         try {
             if (!isRemote(name)) {
-                return new FolderPlace(Path.of(name.replaceFirst("^file:", "")));
+                return config.surroundings().folderPlace(Path.of(name.replaceFirst("^file:", "")));
             }
             if (!BUCKET.matcher(name).matches()) {
                 throw new IllegalArgumentException("a bucket is named s3:https://HOST/BUCKET/PREFIX, such as"

@@ -19,7 +19,6 @@ import org.ferrohsm.audit.log.AuditSettings;
 import org.ferrohsm.audit.log.LeaseTerms;
 import org.ferrohsm.audit.record.AuditOrigin;
 import org.ferrohsm.core.admin.AuditOperations.AnchorPlace;
-import org.ferrohsm.core.anchor.AnchorLocations;
 import org.ferrohsm.core.anchor.AnchorSettings;
 import org.ferrohsm.core.anchor.Anchors;
 import org.ferrohsm.core.config.ConfigKey;
@@ -50,6 +49,7 @@ public final class HsmConfig {
     private final @Nullable PinCost fixedPinCost;
     private final @Nullable Supplier<SecretBytes> secrets;
     private final FailureLog failures;
+    private final Surroundings surroundings;
     private @Nullable SealProviders seals;
     private boolean isTrial;
 
@@ -57,11 +57,13 @@ public final class HsmConfig {
             ConfigValues values,
             @Nullable PinCost fixedPinCost,
             @Nullable Supplier<SecretBytes> secrets,
-            FailureLog failures) {
+            FailureLog failures,
+            Surroundings surroundings) {
         this.values = values;
         this.fixedPinCost = fixedPinCost;
         this.secrets = secrets;
         this.failures = failures;
+        this.surroundings = surroundings;
     }
 
     /**
@@ -80,8 +82,12 @@ public final class HsmConfig {
 
     /** Checks values that have been read already. */
     public static HsmConfig of(ConfigValues values) {
-        HsmConfig config =
-                new HsmConfig(values, values.dropIn().isPresent() ? PinCost.CHEAPEST : null, null, FailureLog.NONE);
+        HsmConfig config = new HsmConfig(
+                values,
+                values.dropIn().isPresent() ? PinCost.CHEAPEST : null,
+                null,
+                FailureLog.NONE,
+                Surroundings.REAL);
         config.check();
         return config;
     }
@@ -161,12 +167,21 @@ public final class HsmConfig {
 
     /** The same, for a store that may need a passphrase or shares; see {@link SecretsUnsealer}. */
     public HsmConfig withSecrets(Supplier<SecretBytes> given) {
-        return new HsmConfig(values, fixedPinCost, given, failures);
+        return new HsmConfig(values, fixedPinCost, given, failures, surroundings);
     }
 
     /** Returns a configuration whose runtime reports its failures to {@code log}. */
     public HsmConfig withFailureLog(FailureLog log) {
-        return new HsmConfig(values, fixedPinCost, secrets, log);
+        return new HsmConfig(values, fixedPinCost, secrets, log, surroundings);
+    }
+
+    /** Returns a configuration for the simulator. */
+    HsmConfig withSurroundings(Surroundings other) {
+        return new HsmConfig(values, fixedPinCost, secrets, failures, other);
+    }
+
+    Surroundings surroundings() {
+        return surroundings;
     }
 
     /** Where failures are reported: nowhere, unless {@link #withFailureLog} has said otherwise. */
@@ -176,7 +191,7 @@ public final class HsmConfig {
 
     /** For a {@link TrialCopy}. The seals stay the same instance. */
     HsmConfig forTrial(Map<ConfigKey, String> changed) {
-        HsmConfig trial = new HsmConfig(values.with(changed), fixedPinCost, secrets, failures);
+        HsmConfig trial = new HsmConfig(values.with(changed), fixedPinCost, secrets, failures, surroundings);
         trial.seals = seals();
         trial.isTrial = true;
         return trial;
@@ -241,7 +256,7 @@ public final class HsmConfig {
 
     /** The same with a cost that may be below the floor. No setting leads here. */
     HsmConfig withPinCost(PinCost cost) {
-        return new HsmConfig(values, cost, secrets, failures);
+        return new HsmConfig(values, cost, secrets, failures, surroundings);
     }
 
     public PinCost pinCost() {
@@ -273,7 +288,7 @@ public final class HsmConfig {
 
     /** The names of the anchors that keep checkpoints on another machine. */
     public List<String> anchorsElsewhere() {
-        return AnchorLocations.elsewhere(anchorPlaces());
+        return surroundings.elsewhere(anchorPlaces());
     }
 
     public int anchorSpool() {
@@ -393,7 +408,7 @@ public final class HsmConfig {
     }
 
     TokenStore openStore() {
-        return StoreOpener.open(this, Machine.clock(), System::nanoTime);
+        return StoreOpener.open(this, surroundings.clock(), surroundings::nanos);
     }
 
     /** The settings for one run of this process's audit log. */

@@ -32,7 +32,7 @@ public final class HsmRestore {
 
     /** Into the store that {@code config} names; {@code actor} is what audit records call who does it. */
     public HsmRestore(HsmConfig config, String actor) {
-        this(config, actor, Machine.clock(), System::nanoTime);
+        this(config, actor, config.surroundings().clock(), config.surroundings()::nanos);
     }
 
     /** The same, with the clocks that {@link HsmRuntime} takes. */

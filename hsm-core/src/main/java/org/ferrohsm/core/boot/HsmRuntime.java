@@ -83,8 +83,18 @@ public final class HsmRuntime implements AutoCloseable {
         parts = new ServiceParts(config, computing, store, clock, nanos, policies);
         clientServices = new LazyClientServices(() -> parts.clientServices(this));
         protection = new ProtectionParts(this, parts.lifecycle.named(), clock);
+        worker = parts.auditing.worker(config.failures());
+        config.surroundings().scheduler().ifPresentOrElse(this::schedule, this::startThreads);
+    }
+
+    private void startThreads() {
         parts.continuous.start();
-        worker = parts.auditing.startWorker(config.failures());
+        worker.start();
+    }
+
+    private void schedule(Surroundings.Scheduler scheduler) {
+        parts.continuous.startWithoutThreads(scheduler::await).forEach(scheduler::send);
+        scheduler.repeat(worker::step);
     }
 
     /**
@@ -93,7 +103,7 @@ public final class HsmRuntime implements AutoCloseable {
      * @throws org.ferrohsm.core.fault.HsmException with a sentence that says what was wrong and what to do
      */
     public static HsmRuntime open(HsmConfig config) {
-        return open(config, Machine.clock());
+        return open(config, config.surroundings().clock(), config.surroundings()::nanos);
     }
 
     /** The same, with another clock. */

@@ -86,7 +86,7 @@ final class NewLog {
 
     /** For one use, in the store that {@code config} names. */
     NewLog(HsmConfig config, String actor) {
-        this(config, actor, false, Machine.clock(), System::nanoTime);
+        this(config, actor, false, config.surroundings().clock(), config.surroundings()::nanos);
     }
 
     /** The same for what may be a {@link TrialCopy}. */

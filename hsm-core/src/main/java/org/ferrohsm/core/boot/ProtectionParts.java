@@ -27,7 +27,7 @@ final class ProtectionParts implements Protection.Sources {
     /** What a daemon calls {@code ferrohsm serve}. */
     private static final String SERVICE = "pkcs11 serve";
 
-    private final String account = Machine.account();
+    private final String account;
     private final HsmRuntime runtime;
     private final Clock clock;
     private final Protection protection;
@@ -38,6 +38,7 @@ final class ProtectionParts implements Protection.Sources {
     ProtectionParts(HsmRuntime runtime, NamedKeys named, Clock clock) {
         this.runtime = runtime;
         this.clock = clock;
+        account = runtime.config().surroundings().account();
         protection = new Protection(named, runtime.store(), this);
     }
 

@@ -20,7 +20,6 @@ import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.store.StoreCopy;
-import org.ferrohsm.store.Stores;
 import org.ferrohsm.store.api.Node;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.TokenStore;
@@ -87,8 +86,9 @@ final class StoreOpener {
     static TokenStore openAny(HsmConfig config, Clock clock, LongSupplier nanos) {
         try {
             return config.isStoreRemote()
-                    ? Stores.connect(config.store(), new Node(config.node(), clock, nanos, config::nodeFolder))
-                    : Stores.open(config.store());
+                    ? config.surroundings()
+                            .connectStore(config.store(), new Node(config.node(), clock, nanos, config::nodeFolder))
+                    : config.surroundings().openStore(config.store());
         } catch (IllegalArgumentException | StoreException e) {
             throw fault(e);
         }

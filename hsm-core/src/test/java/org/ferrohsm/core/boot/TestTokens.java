@@ -23,6 +23,11 @@ public final class TestTokens {
         return config.withPinCost(PinCost.CHEAPEST);
     }
 
+    /** Returns a configuration with cheap PINs, whose runtime has these surroundings in place of the machine's. */
+    public static HsmConfig simulated(HsmConfig config, Surroundings surroundings) {
+        return withCheapPins(config).withSurroundings(surroundings);
+    }
+
     /** Opens a store just to {@linkplain #create(HsmRuntime, Application, String, Profile, String, String) create} a token with cheap PINs. */
     public static long create(HsmConfig config, String label, Profile profile, String soPin, String userPin) {
         try (HsmRuntime hsm = HsmRuntime.open(withCheapPins(config))) {

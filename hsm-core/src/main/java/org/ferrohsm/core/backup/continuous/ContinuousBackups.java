@@ -28,6 +28,11 @@ public final class ContinuousBackups implements AutoCloseable {
     /** How often a waiting thread looks whether another process has sent what it waits for. */
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** Waits until a condition holds or the time is up, and returns whether it holds. */
+    public interface Waiter {
+        boolean await(BooleanSupplier condition, Duration most);
+    }
+
     private final SenderParts parts;
     private final List<String> names;
     private final String origin;
@@ -37,7 +42,8 @@ public final class ContinuousBackups implements AutoCloseable {
 
     private volatile boolean isRecorded;
     private volatile boolean othersSend;
-    private volatile boolean hasThreads;
+    private volatile boolean isStarted;
+    private volatile Waiter waiter = this::awaitUntil;
     private volatile boolean closed;
 
     /**
@@ -62,7 +68,14 @@ public final class ContinuousBackups implements AutoCloseable {
     /** Sends in the background from now on. */
     public void start() {
         connect().forEach(PlaceSender::start);
-        hasThreads = true;
+        isStarted = true;
+    }
+
+    /** Returns the senders instead of starting their threads. Whoever waits for a place calls {@code waiter}, which has to step them. */
+    public List<PlaceSender> startWithoutThreads(Waiter waiter) {
+        this.waiter = waiter;
+        isStarted = true;
+        return connect();
     }
 
     /** Does what {@link #start} does, but returns the senders instead of starting their threads. The caller has to step them. */
@@ -173,7 +186,7 @@ public final class ContinuousBackups implements AutoCloseable {
         // The store is only asked if this process's senders take long, since another may have sent it.
         BooleanSupplier isDone = () -> senders.stream().anyMatch(sender -> sender.has(position))
                 || (System.nanoTime() - began >= POLL_NANOS && isSaved(position));
-        return hasPlaces() && (awaitUntil(isDone, most) || isSaved(position));
+        return hasPlaces() && (waiter.await(isDone, most) || isSaved(position));
     }
 
     private boolean awaitUntil(BooleanSupplier isDone, Duration most) {
@@ -288,7 +301,7 @@ public final class ContinuousBackups implements AutoCloseable {
     public List<String> tryNewest(Duration most) {
         wantAll();
         senders.forEach(PlaceSender::flushAndTry);
-        awaitUntil(() -> senders.stream().allMatch(PlaceSender::hasTried), most);
+        waiter.await(() -> senders.stream().allMatch(PlaceSender::hasTried), most);
         List<String> problems = new ArrayList<>();
         for (PlaceSender sender : senders) {
             String name = sender.place.name();
@@ -314,7 +327,7 @@ public final class ContinuousBackups implements AutoCloseable {
 
     /**
      * Sends everything, for a process that is about to end. Warns if a change of keys or rights is in no place after a bounded time.
-     * Senders without threads are only asked, and send in their next steps.
+     * Senders that were not started are only asked, and send in their next steps.
      */
     public void flush() {
         if (closed || !isOn()) {
@@ -324,10 +337,10 @@ public final class ContinuousBackups implements AutoCloseable {
         try {
             wantAll();
             senders.forEach(PlaceSender::flush);
-            if (!hasThreads) {
+            if (!isStarted) {
                 return;
             }
-            awaitUntil(() -> senders.stream().allMatch(PlaceSender::isFlushed), TIME_TO_END);
+            waiter.await(() -> senders.stream().allMatch(PlaceSender::isFlushed), TIME_TO_END);
             why = hasUnsent() ? whyUnsaved() : "";
         } catch (HsmException e) {
             why = String.valueOf(e.getMessage());
