@@ -23,18 +23,24 @@ WITH_VAULT = PATH="$$PATH:$(CURDIR)/target/service/programs/bin"
 service_check = $(WITH_VAULT) interop-tests/service/run.sh $1 $(SECONDS)
 WALK = -Dferrohsm.walk.seeds=$(or $(SEEDS),1-10) "-Dferrohsm.walk.round=$(ROUND)"
 CRASH = -Dferrohsm.crash.store=$(or $(STORE),sqlite) -Dferrohsm.crash.seed=$(or $(SEED),1)
+# METHOD SECONDS. A test that takes an hour longer than it was given has hung.
+simulation = export TEST='LongSimulationTest\#$1' SIMULATE_SECONDS=$2 SILENCE=$$(($2 + 3600)); $(LOOP) one
 
 # Keys and their rules
+
+simulate.about = runs the simulator for SECONDS (600) from a random SEED, in every third step with MOVE if that is given; or tells a REPLAY
+simulate.needs = deps
+simulate.run = $(call simulation,no_run*,$(or $(SECONDS),600))
+
+simulate-removed.about = removes COUNT (30) checks, drawn by SEED (1), from the product, and counts those that the simulator notices in SECONDS (900)
+simulate-removed.needs = deps
+simulate-removed.run = $(call simulation,removed*,$(or $(SECONDS),900))
+simulate-removed.manual = it measures the simulator, and not the product
 
 walk-keys.about = changes keys at random through every interface, STEPS (400) times for each of SEEDS (1-10), or replays ROUND
 walk-keys.needs = deps
 walk-keys.run = $(JUNIT) interop-tests 'NamedKeyWalkTest\#$(if $(ROUND),no_recorded,no_random)*' $(WALK) \
 	-Dferrohsm.walk.steps=$(or $(STEPS),400)
-
-walk-deleted.about = deletes the store at random moments and restores it from its place, in about STEPS (120) steps for each of SEEDS (1-10), or replays ROUND
-walk-deleted.needs = deps
-walk-deleted.run = $(JUNIT) interop-tests 'DeletedStoreWalkTest\#$(if $(ROUND),no_recorded,no_random)*' $(WALK) \
-	-Dferrohsm.walk.steps=$(or $(STEPS),120)
 
 walk-seals.about = changes seals, backups and copies of the store at random, STEPS (100) times for each of SEEDS (1-10), or replays ROUND
 walk-seals.needs = deps

@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.ferrohsm.interop.walk.Answer;
 import org.ferrohsm.interop.walk.Web;
@@ -25,17 +24,12 @@ final class Round implements AutoCloseable {
     private volatile Snapshot now;
     private volatile boolean raced;
     private boolean interrupted;
-    private Function<Supplier<Answer>, Answer> around = Supplier::get;
 
     Round(Site site, Kind kind, Policy policy) {
         doors = new Doors(site, kind, policy);
         model = new Model(doors);
         uses = new UseRules(doors, model);
         now = doors.raw.snapshot();
-    }
-
-    UseRules uses() {
-        return uses;
     }
 
     boolean hasCurrentKey(String name) {
@@ -49,12 +43,6 @@ final class Round implements AutoCloseable {
 
     /** Empty if the step does not apply to the token as it is. */
     Optional<Outcome> take(Step step) {
-        return take(step, Supplier::get);
-    }
-
-    /** The same, with something else that happens around each of the step's calls. */
-    Optional<Outcome> take(Step step, Function<Supplier<Answer>, Answer> around) {
-        this.around = around;
         raced = false;
         interrupted = false;
         Optional<Outcome> outcome = change(step);
@@ -100,9 +88,7 @@ final class Round implements AutoCloseable {
 
     private Answer disturbed(Step step, Supplier<Answer> call) {
         Step second = step.second();
-        return step.failing()
-                ? failingEachWrite(call)
-                : second != null ? racing(step, second, call) : around.apply(call);
+        return step.failing() ? failingEachWrite(call) : second != null ? racing(step, second, call) : call.get();
     }
 
     private Answer failingEachWrite(Supplier<Answer> call) {

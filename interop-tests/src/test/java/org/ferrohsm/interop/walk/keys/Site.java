@@ -36,13 +36,9 @@ final class Site implements AutoCloseable {
     private @Nullable SSLContext kmipIdentity;
 
     Site(Path folder) throws IOException {
-        this(folder, false);
-    }
 
-    /** PostgreSQL demands the real time, which no step can move. */
-    Site(Path folder, boolean hasRealTime) throws IOException {
         InstantSource still = () -> Instant.ofEpochMilli(millis.get());
-        clock = hasRealTime ? Clock.systemUTC() : still.withZone(ZoneOffset.UTC);
+        clock = still.withZone(ZoneOffset.UTC);
         node = new Node(folder, "memory:");
         Files.writeString(node.file("ferrohsm.conf"), "serve.listen-kmip = 127.0.0.1:0\n", StandardOpenOption.APPEND);
         node.start(clock, writes::around);

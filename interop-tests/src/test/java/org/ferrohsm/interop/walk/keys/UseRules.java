@@ -30,10 +30,6 @@ final class UseRules {
         this.model = model;
     }
 
-    Optional<Door.Receipt> receipt(Item key) {
-        return Optional.ofNullable(receipts.get(key.uid()));
-    }
-
     void check(Snapshot token, Consumer<String> broken) {
         for (String name : Step.NAMES) {
             List<Item> items = token.where(item -> item.name().equals(name) || model.isIssuer(item));

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
@@ -93,15 +92,6 @@ final class BackedUpStore implements AutoCloseable {
                 return all.filter(Files::isRegularFile).sorted().toList();
             }
         });
-    }
-
-    static Path copy(Path from, Path to) {
-        for (Path file : files(from)) {
-            Path target = to.resolve(from.relativize(file));
-            unchecked(() -> Files.createDirectories(target.getParent()));
-            unchecked(() -> Files.copy(file, target, StandardCopyOption.COPY_ATTRIBUTES));
-        }
-        return to;
     }
 
     @Override

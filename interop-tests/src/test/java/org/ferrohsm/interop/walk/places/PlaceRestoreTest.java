@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -23,6 +24,7 @@ import java.util.regex.Pattern;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.core.admin.WebhookFile;
 import org.ferrohsm.core.admin.WebhookOperations.Message;
+import org.ferrohsm.core.backup.Increment;
 import org.ferrohsm.interop.walk.Answer;
 import org.ferrohsm.interop.walk.Node;
 import org.ferrohsm.store.api.Scopes;
@@ -50,6 +52,31 @@ class PlaceRestoreTest {
         Node machine = store.newMachine();
         machine.run("backup restore {} " + options, store.place).succeeded();
         return labels(machine);
+    }
+
+    @Test
+    void a_huge_increment_is_refused_and_the_anchor_shows_that_the_last_ones_are_withheld() throws IOException {
+        makeKey(store.node, "a");
+        List<Path> earlier = files(store.place);
+        makeKey(store.node, "b");
+        store.node.run("audit anchor").succeeded();
+        store.close();
+        List<Path> later = files(store.place).stream()
+                .filter(file -> !earlier.contains(file))
+                .toList();
+
+        try (RandomAccessFile sparse = new RandomAccessFile(later.get(0).toFile(), "rw")) {
+            sparse.setLength(100L * Increment.MAX_BYTES);
+        }
+        Node machine = store.newMachine();
+        assertRefused(10, "larger than the limit", machine.run("backup restore {}", store.place));
+        assertFalse(Files.exists(machine.file("store.db")), "a refused restore has left a store");
+
+        for (Path file : later) {
+            Files.delete(file);
+        }
+        String said = machine.run("backup restore {}", store.place).succeeded().text();
+        assertTrue(said.contains("WARNING: the anchor"), said);
     }
 
     @Test

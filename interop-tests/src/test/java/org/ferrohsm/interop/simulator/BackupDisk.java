@@ -1,0 +1,157 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop.simulator;
+
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.ferrohsm.core.backup.ChainFile;
+import org.ferrohsm.core.backup.place.FolderPlace;
+import org.ferrohsm.core.backup.place.Place;
+import org.ferrohsm.core.backup.place.PlaceException;
+
+/** The disk of the place. It can be away or full, and its files can be damaged or unreadable. */
+final class BackupDisk {
+    final Volume volume;
+
+    /** The files of chains in the order of their writing, each with its writer. Their names are random. */
+    private final Map<String, Site> written = new LinkedHashMap<>();
+
+    private final Set<String> damaged = new HashSet<>();
+    private final Set<String> unreadable = new HashSet<>();
+    private long capacity = Long.MAX_VALUE;
+
+    BackupDisk(Path folder) {
+        volume = new Volume(folder);
+    }
+
+    static String chainOf(String file) {
+        return file.substring(0, file.lastIndexOf('/'));
+    }
+
+    List<String> files() {
+        Path disk = volume.disk();
+        return written.keySet().stream()
+                .filter(name -> disk.resolve(name).toFile().exists())
+                .toList();
+    }
+
+    Path path(String file) {
+        return volume.disk().resolve(file);
+    }
+
+    /** The chains that a site has written to, from the oldest. */
+    List<String> chainsOf(Site site) {
+        return files().stream()
+                .filter(file -> site.equals(written.get(file)))
+                .map(BackupDisk::chainOf)
+                .distinct()
+                .toList();
+    }
+
+    boolean works() {
+        return !volume.isAway() && !isFull();
+    }
+
+    boolean isFull() {
+        return capacity < Long.MAX_VALUE;
+    }
+
+    /** From now on, a file fits only after another has been deleted. */
+    void fill() {
+        capacity = files().size();
+    }
+
+    void enlarge() {
+        capacity = Long.MAX_VALUE;
+    }
+
+    void markDamaged(String file) {
+        damaged.add(file);
+    }
+
+    void makeUnreadable(String file) {
+        unreadable.add(file);
+    }
+
+    void makeReadable() {
+        unreadable.clear();
+    }
+
+    /** Whether a file whose name begins like this is damaged or unreadable. */
+    boolean hasBadFile(String prefix) {
+        return Stream.concat(damaged.stream(), unreadable.stream()).anyMatch(file -> file.startsWith(prefix));
+    }
+
+    /** The real place in a folder, with this disk's faults and those of the writer's process. */
+    Place open(Path folder, Site writer, WriteFaults faults) {
+        Place real = new FolderPlace(folder);
+        return new Place() {
+            @Override
+            public String name() {
+                return real.name();
+            }
+
+            /** Without a folder, the product takes the place to be on another machine. */
+            @Override
+            public Optional<Path> folder() {
+                return Optional.empty();
+            }
+
+            @Override
+            public void setUp() throws PlaceException {
+                faults.requireAlive();
+                real.setUp();
+            }
+
+            @Override
+            public List<Item> list(String prefix) throws PlaceException {
+                return real.list(prefix);
+            }
+
+            @Override
+            public InputStream read(String name) throws PlaceException {
+                if (unreadable.contains(name)) {
+                    throw failure("cannot read " + name + ": Input/output error");
+                }
+                return real.read(name);
+            }
+
+            @Override
+            public void add(String name, InputStream content) throws PlaceException {
+                if (isFull() && files().size() >= capacity) {
+                    throw failure("cannot write " + name + ": No space left on device");
+                }
+                Optional<WriteFaults.Kind> fault = faults.next();
+                if (WriteFaults.isWritten(fault)) {
+                    real.add(name, content);
+                    ChainFile.parse(name).ifPresent(file -> written.put(name, writer));
+                }
+                if (fault.isPresent()) {
+                    throw failure(String.valueOf(faults.strike(fault.get()).getMessage()));
+                }
+            }
+
+            @Override
+            public void delete(String name) throws PlaceException {
+                faults.requireAlive();
+                real.delete(name);
+            }
+
+            @Override
+            public boolean isLocked() throws PlaceException {
+                return real.isLocked();
+            }
+        };
+    }
+
+    private static PlaceException failure(String text) {
+        return new PlaceException(PlaceException.Kind.UNAVAILABLE, text, null);
+    }
+}

@@ -1,0 +1,238 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop.simulator;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.LongStream;
+import org.ferrohsm.bridge.Bridge;
+import org.ferrohsm.bridge.DebugLog;
+import org.ferrohsm.bridge.handler.Attachment;
+import org.ferrohsm.bridge.handler.Handlers;
+import org.ferrohsm.bridge.handler.Library;
+import org.ferrohsm.client.daemon.DaemonCryptoki;
+import org.ferrohsm.client.daemon.Transport;
+import org.ferrohsm.core.admin.Administration;
+import org.ferrohsm.core.admin.local.LocalAdministration;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.boot.TestTokens;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Ckf;
+import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.ck.Cku;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.session.Application;
+import org.ferrohsm.core.token.TokenAccess;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.wire.Call;
+import org.ferrohsm.wire.FailureCause;
+import org.ferrohsm.wire.Protocol;
+import org.ferrohsm.wire.WireReader;
+import org.ferrohsm.wire.WireWriter;
+import org.ferrohsm.wire.codec.ReturnValues;
+
+/** One process's connection to a node. Its calls are the daemon's real messages, which are answered in this thread. */
+final class Client implements Transport {
+    static final long SESSION_FLAGS = Ckf.CKF_SERIAL_SESSION | Ckf.CKF_RW_SESSION;
+
+    private static final Handlers HANDLERS = new Handlers();
+    private static final DebugLog SILENT =
+            new DebugLog(Map.of(), new PrintStream(OutputStream.nullOutputStream(), false, UTF_8));
+
+    final Administration admin;
+    private final World world;
+    private final Daemon node;
+    private final HsmRuntime runtime;
+    private final Application application;
+    private final Bridge bridge;
+    private long session;
+
+    Client(World world, Daemon node, Account account) {
+        this.world = world;
+        this.node = node;
+        runtime = node.runtime();
+        application = runtime.newApplication(account.caller(), "");
+        bridge = new Bridge(new Library(who -> new Attached(runtime, application)), HANDLERS, Protocol.CURRENT, SILENT);
+        admin = new DaemonCryptoki(this).administration();
+        call(Call.C_Initialize, out -> Protocol.introduce(new byte[1], out), in -> true);
+    }
+
+    /** Opens the session with the first token and logs in, as far as that is needed. */
+    Client loggedIn(long role) {
+        if (application.sessions(0).stream().noneMatch(open -> open.handle() == session)) {
+            session = open(0, SESSION_FLAGS);
+        }
+        if (runtime.sessions().require(application, session).access().role() == null) {
+            logIn(role);
+        }
+        return this;
+    }
+
+    /** Nobody in the world types a wrong PIN. */
+    private void logIn(long role) {
+        try {
+            runtime.sessions()
+                    .login(
+                            application.session(session),
+                            role,
+                            TestTokens.pin(role == Cku.CKU_SO ? Daemon.SO_PIN : Daemon.PIN));
+        } catch (HsmException e) {
+            if (e.fault() == Fault.PIN_LOCKED) {
+                world.fail(Check.PROGRESS, "logins with the right PIN lock it", String.valueOf(e.getMessage()));
+            }
+            throw e;
+        }
+    }
+
+    long session() {
+        return session;
+    }
+
+    /** The token as the core sees it, with the values of keys. It is for the checks, and for choosing arguments. */
+    TokenAccess inside() {
+        return application.session(session).access();
+    }
+
+    /** The administrative operations without the wire, for the checks, whose calls are no moves. */
+    Administration direct() {
+        return new LocalAdministration(runtime, application).operations();
+    }
+
+    Key describe(HsmObject object) {
+        return Key.of(
+                object,
+                runtime.lifecycle()
+                        .named()
+                        .states()
+                        .of(inside().token(), object)
+                        .state());
+    }
+
+    /** The objects that a search finds, by their handles. */
+    SortedMap<Long, Key> objects() {
+        SortedMap<Long, Key> found = new TreeMap<>();
+        for (long handle : inside().find(Template.EMPTY)) {
+            HsmObject object = inside().open(handle, Fault.OBJECT_HANDLE_INVALID);
+            if (object.objectClass() <= Cko.CKO_SECRET_KEY) {
+                found.put(handle, describe(object));
+            }
+        }
+        return found;
+    }
+
+    /** The handle of an object, or 0 if a search does not find it. */
+    long handle(Key key) {
+        return LongStream.of(inside().find(Template.builder()
+                        .put(Cka.CKA_UNIQUE_ID, key.attributes().bytes(Cka.CKA_UNIQUE_ID))
+                        .build()))
+                .findFirst()
+                .orElse(0);
+    }
+
+    @Override
+    public <T> T call(Call call, Consumer<WireWriter> request, Function<WireReader, T> answer) {
+        ByteBuffer buffer = world.buffer.clear();
+        WireWriter out = WireWriter.request(buffer, call);
+        request.accept(out);
+        int length = out.end();
+        String row = rowOf(call, new WireReader(buffer, length));
+        WireReader in = new WireReader(buffer, bridge.call(buffer, length));
+        if (!node.isRunning()) {
+            throw Fault.DEVICE_ERROR.because("the node has crashed during " + row);
+        }
+        if (in.u32() == Call.ERROR.id()) {
+            in.signature(Call.ERROR.response());
+            throw failure(row, in.ulong());
+        }
+        in.signature(call.response());
+
+        return answer.apply(in);
+    }
+
+    /** The name of a PKCS#11 function, or of an administrative operation. */
+    private static String rowOf(Call call, WireReader request) {
+        request.u32();
+        request.request(call);
+        return call == Call.C_Administer ? request.text() : call.name();
+    }
+
+    private HsmException failure(String row, long code) {
+        List<String> reason = call(Call.C_FailureReason, out -> {}, in -> List.of(in.text(), in.text()));
+        if (reason.get(0).contains("internal error")) {
+            world.fail(Check.TRUTH, row + " ends with an internal error", reason.get(0));
+        }
+        HsmException failure = ReturnValues.failure(
+                code, reason.get(0), reason.get(1).isEmpty() ? null : UUID.fromString(reason.get(1)));
+        return FailureCause.addTo(failure, call(Call.C_FailureCause, out -> {}, WireReader::text));
+    }
+
+    @Override
+    public long open(long slot, long flags) {
+        return call(
+                Call.C_OpenSession,
+                out -> {
+                    out.ulong(slot);
+                    out.ulong(flags);
+                },
+                WireReader::ulong);
+    }
+
+    @Override
+    public long[] search(long handle, Consumer<WireWriter> request) {
+        call(Call.C_FindObjectsInit, request, in -> true);
+        long[] found = call(
+                Call.C_FindObjects,
+                out -> {
+                    out.ulong(handle);
+                    out.u32(Short.MAX_VALUE);
+                },
+                WireReader::ulongs);
+        call(Call.C_FindObjectsFinal, out -> out.ulong(handle), in -> true);
+        return found;
+    }
+
+    @Override
+    public int generation() {
+        return 1;
+    }
+
+    @Override
+    public void close() {
+        Outcome.of(() -> runtime.closeApplication(application));
+    }
+
+    private record Attached(HsmRuntime runtime, Application application) implements Attachment {
+        @Override
+        public OptionalLong slotEvent() {
+            return OptionalLong.empty();
+        }
+
+        @Override
+        public boolean isAbandoned() {
+            return false;
+        }
+
+        @Override
+        public void end() {
+            runtime.closeApplication(application);
+        }
+
+        @Override
+        public void leave() {
+            end();
+        }
+    }
+}

@@ -1,0 +1,290 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop.simulator;
+
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.ferrohsm.store.entry.EntryKind;
+
+/** What goes wrong with machines, disks and clocks, and the runbooks that replace a store. */
+final class Disasters {
+    static final List<Move> MOVES = List.of(
+            event(
+                    "time-passes",
+                    (world, dice) -> pass(
+                            world, Duration.parse(dice.word("time", "PT2M", "PT2M", "PT40M", "PT2H", "PT25H", "P8D")))),
+            event("snapshot", (world, dice) -> world.takeSnapshot()),
+            disaster("crash", Disasters::crash),
+            disaster("clock-jump", Disasters::jump),
+            disaster("revert", (world, dice) -> goBack(world, dice, Disasters::revert)),
+            disaster("failover", Disasters::failOver),
+            disaster("copy-runs", Disasters::runCopy),
+            disaster("disk-lost", Disasters::loseDisk),
+            disaster("salvage", (world, dice) -> salvage(world).required()),
+            disaster("old-machine", Disasters::runOldMachine),
+            disaster(
+                    "place-away",
+                    (world, dice) ->
+                            unmount(world, world.setup.hasPlace, world.place.volume, dice.chance("mount-point", 70))),
+            disaster("place-full", (world, dice) -> place(world).fill()),
+            disaster("place-damaged", Disasters::damagePlace),
+            disaster(
+                    "place-unreadable", (world, dice) -> place(world).makeUnreadable(PlaceDamage.anyFile(world, dice))),
+            disaster("anchor-away", (world, dice) -> unmount(world, world.setup.hasAnchor, world.anchor, false)),
+            disaster("anchor-damaged", Disasters::damageAnchor),
+            event(
+                    "disks-back",
+                    (world, dice) -> Stream.of(world.anchor, world.place.volume).forEach(Volume::mount)));
+
+    private Disasters() {}
+
+    private static Move event(String name, BiConsumer<World, Dice> action) {
+        return new Move(name, Move.Player.WORLD, (world, dice) -> Outcome.of(() -> action.accept(world, dice)));
+    }
+
+    private static Move disaster(String name, BiConsumer<World, Dice> action) {
+        return event(name, (world, dice) -> {
+            world.progress.disturb(ProgressCheck.Harm.NONE);
+            action.accept(world, dice);
+        });
+    }
+
+    private static void pass(World world, Duration much) {
+        world.say(much + " pass");
+        world.pass(much);
+    }
+
+    static Outcome restart(World world) {
+        Outcome outcome = world.site.restart();
+        forgetUnlessShown(world);
+        return outcome;
+    }
+
+    /** Lets one write of a task go wrong. A node that has died is started again. */
+    private static void crash(World world, Dice dice) {
+        WriteFaults.Kind kind = dice.pick("fault", List.of(WriteFaults.Kind.values()));
+        int writes = dice.below("writes", dice.chance("early", 60) ? 6 : 20);
+        world.say(kind + " at write " + writes + " of this task");
+        WriteFaults faults = world.node.faults();
+        faults.arm(kind, writes);
+        Moves.nested(world, dice);
+        world.node.step();
+        boolean hasHappened = faults.disarm();
+        world.node.start();
+        world.observe(new Outcome(Outcome.Kind.FAULT, "crashed"));
+        forgetUnlessShown(world);
+        Impossible.unless(hasHappened, "the task has fewer writes");
+    }
+
+    /** The clock is wrong during one task, or until the faults end. */
+    private static void jump(World world, Dice dice) {
+        world.time.setError(Duration.parse(dice.word("by", "PT3H", "PT3H", "P40D", "-PT3H")));
+        world.say("the clock is ahead by " + world.time.error());
+        if (dice.chance("briefly", 70)) {
+            Tasks.any(world, dice);
+            world.pass(Duration.ofSeconds(1));
+            world.time.setError(Duration.ZERO);
+            world.say("the clock is right again");
+        }
+    }
+
+    /** Gives production an earlier state: that of a snapshot, or the one before a task that is done now. */
+    static void goBack(World world, Dice dice, BiConsumer<World, List<Database.Row>> how) {
+        Outcome readable = world.observe(Outcome.DONE);
+        boolean isRecent = world.snapshots.isEmpty() || dice.chance("recent", 50);
+        List<Database.Row> earlier = isRecent
+                ? world.site.database.snapshot()
+                : world.snapshots.get(dice.below("snapshot", 12) % world.snapshots.size());
+        if (isRecent) {
+            world.say("the earlier state is from now");
+            Tasks.any(world, dice);
+        }
+        world.awaitSenders();
+        boolean lacksOnlyUses = readable.isDone() && contents(earlier).equals(contents(world.site.database.snapshot()));
+        world.progress.disturb(lacksOnlyUses ? ProgressCheck.Harm.LOST_USES : ProgressCheck.Harm.LOST_CHANGES);
+        how.accept(world, earlier);
+        world.changedOutside();
+        world.awaitSenders();
+        forgetUnlessShown(world);
+    }
+
+    /** The rows that a backup has, without the log. */
+    private static List<Database.Row> contents(List<Database.Row> rows) {
+        return rows.stream()
+                .filter(row -> row.table().equals("entry")
+                        ? !EntryKind.belongsToLog(row.uuid("scope"), (String) row.get("name"))
+                        : List.of("token", "object").contains(row.table()))
+                .toList();
+    }
+
+    private static void revert(World world, List<Database.Row> snapshot) {
+        world.site.kill();
+        world.site.database.revert(snapshot);
+        world.say("the nodes start on the earlier state: " + world.site.start());
+    }
+
+    private static void failOver(World world, Dice dice) {
+        Impossible.unless(world.setup.isPostgres, "SQLite has no standby");
+        goBack(world, dice, (same, standby) -> world.site.database.revert(standby));
+    }
+
+    /** The checks exempt records that neither the place nor the anchor can show. */
+    private static void forgetUnlessShown(World world) {
+        boolean isShown = (world.setup.hasPlace || world.setup.hasAnchor) && !world.hasLostEvidence;
+        if (!isShown && world.progress.harm() != ProgressCheck.Harm.NONE) {
+            world.forget();
+        }
+    }
+
+    /** Starts a copy of production's disk with the same settings, works with it, and deletes it. */
+    private static void runCopy(World world, Dice dice) {
+        try (Site copy = new Site(world, world.setup.isPostgres, 1)) {
+            Folders.copy(world.site.seals(), copy.seals());
+            copy.database.create();
+            copy.database.rewind(world.site.database.snapshot());
+            runBeside(
+                    world,
+                    copy,
+                    dice.chance("makes-key", 50) ? "key generate --type aes:256 --label other-trial" : "doctor");
+        }
+    }
+
+    /** The machine that a restore has replaced runs again for a while, and an application makes its key there. */
+    private static void runOldMachine(World world, Dice dice) {
+        Impossible.unless(!world.replaced.isEmpty(), "no machine was replaced");
+        Site old = world.replaced.get(world.replaced.size() - 1);
+        try {
+            old.start().required();
+            Inventory before = Inventory.read(old.first(), Inventory.EMPTY);
+            String name = dice.pick(
+                    "key",
+                    Setup.NAMES.stream()
+                            .filter(each -> before.named(each).isEmpty())
+                            .toList());
+            if (runBeside(world, old, world.workload.generation(name)).isDone()
+                    && world.setup.hasPlace
+                    && !world.hasLostEvidence) {
+                Inventory.read(old.first(), before).notIn(before).forEach(world.keys::madeElsewhere);
+            }
+        } finally {
+            old.kill();
+        }
+    }
+
+    private static Outcome runBeside(World world, Site other, String line) {
+        other.start().required();
+        Outcome outcome = other.first().command(Account.ROOT, line);
+        world.say("the other machine runs `" + line + "`: " + outcome.kind());
+        world.time.pass(Duration.ofMinutes(2));
+        other.first().step();
+        world.awaitSenders();
+        return outcome;
+    }
+
+    /** The disk is lost at rest, in the middle of a task, or just as that is answered. If no backup opens, it is repaired. */
+    private static void loseDisk(World world, Dice dice) {
+        if (dice.chance("busy", 60)) {
+            world.node
+                    .faults()
+                    .arm(
+                            WriteFaults.Kind.CRASH_BEFORE,
+                            dice.chance("answered", 60) ? Integer.MAX_VALUE : dice.below("writes", 8));
+            world.say("the task ends with " + Moves.nested(world, dice).kind() + ", and the disk is lost");
+            if (!world.node.isRunning()) {
+                world.keys.releaseDestroyed(world.site.database);
+            }
+            world.site.kill();
+        }
+        boolean isFromPlace = world.setup.hasPlace && dice.chance("from-place", 85);
+        Outcome restored = restore(world, isFromPlace);
+        world.site.start();
+        restored.required();
+    }
+
+    /** Follows the runbooks for a store that does not work: restore the place, restore a backup, or salvage. */
+    static Outcome replaceStore(World world, Dice dice) {
+        List<Supplier<Outcome>> ways =
+                new ArrayList<>(List.of(() -> restore(world, true), () -> restore(world, false)));
+        ways.add(
+                world.progress.harm() == ProgressCheck.Harm.CHANGED_ROWS && dice.chance("salvages", 50)
+                        ? 0
+                        : ways.size(),
+                () -> salvage(world));
+        Outcome outcome = Move.attempt(ways.get(0));
+        for (int i = 1; i < ways.size() && !outcome.isDone(); i++) {
+            outcome = Move.attempt(ways.get(i));
+        }
+        return outcome;
+    }
+
+    private static Outcome restore(World world, boolean isFromPlace) {
+        Site next = world.keys.newMachine(world.setup.isPostgres, world.setup.nodes);
+        Outcome outcome =
+                Move.attempt(() -> isFromPlace ? world.keys.restorePlace(next) : world.keys.restoreFile(next));
+        if (outcome.isDone()) {
+            // The restore has said that it undoes what came later.
+            world.quorum.forget();
+            world.moveTo(next);
+        } else {
+            next.close();
+        }
+        return outcome;
+    }
+
+    private static Outcome salvage(World world) {
+        Site next = new Site(world, world.setup.isPostgres, world.setup.nodes);
+        Folders.copy(world.site.seals(), next.seals());
+        world.site.stop();
+        Outcome outcome = world.node.commandAlone("store salvage " + next.database.url);
+        world.say("root salvages the store: " + outcome.text());
+        if (outcome.isDone()
+                && world.keys
+                        .contents(next, outcome, "salvage")
+                        .filter(token -> !token.equals(Inventory.EMPTY))
+                        .isEmpty()) {
+            outcome = new Outcome(Outcome.Kind.FAULT, "the salvaged store has no token that works");
+        }
+        if (outcome.isDone()) {
+            boolean keepsDamage = world.progress.harm() == ProgressCheck.Harm.CHANGED_ROWS;
+            world.quorum.forgetAllButNames();
+            world.moveTo(next);
+            world.progress.disturb(keepsDamage ? ProgressCheck.Harm.CHANGED_ROWS : ProgressCheck.Harm.NONE);
+        } else {
+            next.close();
+            world.site.start();
+        }
+        return outcome;
+    }
+
+    private static void unmount(World world, boolean exists, Volume volume, boolean leavesFolder) {
+        loseEvidence(world, exists);
+        volume.unmount(leavesFolder);
+    }
+
+    private static BackupDisk place(World world) {
+        loseEvidence(world, world.setup.hasPlace);
+        return world.place;
+    }
+
+    private static void loseEvidence(World world, boolean exists) {
+        Impossible.unless(exists, "the set-up has none");
+        world.hasLostEvidence = true;
+        forgetUnlessShown(world);
+    }
+
+    private static void damagePlace(World world, Dice dice) {
+        String file = PlaceDamage.anyFile(world, dice);
+        PlaceDamage.apply(world, place(world).volume.disk(), file, dice);
+        world.place.markDamaged(file);
+    }
+
+    private static void damageAnchor(World world, Dice dice) {
+        loseEvidence(world, Files.exists(world.anchorFile()));
+        Folders.write(world.anchorFile(), Corruption.of(Folders.read(world.anchorFile()), dice));
+    }
+}

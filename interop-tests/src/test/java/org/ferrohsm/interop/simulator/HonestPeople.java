@@ -1,0 +1,152 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop.simulator;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.ferrohsm.core.governance.approval.RequestState;
+import org.ferrohsm.core.governance.approval.Verdict;
+
+/** Runs commands as the manual says: ask, collect the votes, repeat. While all is calm, each such task must come to an end. */
+final class HonestPeople {
+    /** A task can need several approvals, such as one for each version of a key. */
+    private static final int MOST_REQUESTS = 5;
+
+    private final World world;
+    private boolean eveObjects;
+
+    HonestPeople(World world) {
+        this.world = world;
+    }
+
+    /** Runs a command to its end, which can be a refusal. */
+    Outcome run(String line) {
+        return run(line, outcome -> {});
+    }
+
+    /** {@code check} sees each of the command's answers. */
+    Outcome run(String line, Consumer<Outcome> check) {
+        Outcome outcome = withVotes(() -> {
+            Outcome answer = once(Account.ROOT, line);
+            check.accept(answer);
+            return answer;
+        });
+        if (outcome.isFault() && world.progress.isCalm() && !world.place.hasBadFile("")) {
+            fail(Commands.verb(line) + " fails although nothing is wrong", outcome.text());
+        }
+        return outcome;
+    }
+
+    /** Runs a command, and after a refusal the commands that it advises. */
+    Outcome runWithAdvice(String line) {
+        Outcome outcome = run(line);
+        Set<String> followed = new HashSet<>();
+        while (outcome.kind() == Outcome.Kind.REFUSED && !followed.containsAll(Commands.advisedIn(outcome.text()))) {
+            Commands.advisedIn(outcome.text()).stream().filter(followed::add).forEach(this::run);
+            outcome = run(line);
+        }
+        return outcome;
+    }
+
+    /** Runs a command that the manual promises, so that no refusal may be the last word. */
+    Outcome achieve(String line) {
+        Outcome outcome = runWithAdvice(line);
+        if (outcome.kind() == Outcome.Kind.REFUSED && world.progress.isCalm() && !eveObjects) {
+            fail(Commands.verb(line) + " is refused, and no remedy helps", outcome.text());
+        }
+        return outcome;
+    }
+
+    Outcome once(Account account, String line) {
+        world.say(account + " runs `" + line + "`");
+        Outcome outcome = world.act(() -> {
+            Outcome first = world.node.command(account, line);
+            return first.kind() == Outcome.Kind.REFUSED && first.text().contains("--token")
+                    ? world.node.command(account, line + " --token slot:0")
+                    : first;
+        });
+
+        if (!outcome.isDone() && !outcome.isWaiting()) {
+            world.say(outcome.toString());
+        }
+        return outcome;
+    }
+
+    /** Makes a call, and repeats it after each approval that it needs. */
+    Outcome withVotes(Supplier<Outcome> call) {
+        Outcome outcome = call.get();
+        for (int requests = 0; outcome.isWaiting(); requests++) {
+            Optional<Ballots.Ballot> ballot = world.ballots.namedIn(outcome);
+            if (ballot.isEmpty() || !approve(ballot.get())) {
+                return outcome;
+            }
+            if (requests == MOST_REQUESTS) {
+                fail("a call asks for approval again and again", ballot.get().headline());
+                return outcome;
+            }
+            outcome = call.get();
+        }
+        return outcome;
+    }
+
+    /** The approvers vote one after the other. Returns whether that was enough. */
+    boolean approve(Ballots.Ballot ballot) {
+        if (eveObjects && world.ballots.vote(ballot, "eve", Verdict.DENY).isDone()) {
+            world.say("eve denies: " + ballot.headline());
+            return false;
+        }
+        List<String> voters = new ArrayList<>();
+        for (String person : Prepared.PEOPLE) {
+            boolean isAsked = world.token.people().stream()
+                    .anyMatch(
+                            key -> Arrays.equals(key.key(), Prepared.key(person).publicKey())
+                                    && !Collections.disjoint(
+                                            key.groups(),
+                                            ballot.request.quorum().counts().keySet()));
+            if (isAsked
+                    && world.ballots.is(ballot, RequestState.PENDING)
+                    && world.ballots.vote(ballot, person, Verdict.APPROVE).isDone()) {
+                voters.add(person);
+            }
+        }
+        world.say(voters + " approve: " + ballot.headline());
+        boolean isByApprover = ballot.request.subject().requester().describe().contains(Account.EVE.id());
+        if (world.ballots.is(ballot, RequestState.PENDING) && world.progress.isCalm() && !isByApprover) {
+            fail(
+                    "all approvers together cannot complete a request"
+                            + (ballot.request.quorum().counts().size() > 1 ? " for several groups" : ""),
+                    ballot.request.quorum().toString());
+        }
+        return world.ballots.is(ballot, RequestState.APPROVED);
+    }
+
+    /** Does a task while Eve denies every request. If she stops it, the others remove her, as the runbook says. */
+    Outcome againstEve(Supplier<Outcome> task) {
+        Impossible.unless(
+                world.token.keys().values().stream().anyMatch(world.quorum::isProtected), "no approver may be spare");
+        eveObjects = true;
+        try {
+            Outcome outcome = task.get();
+            if (!outcome.isWaiting()) {
+                return outcome;
+            }
+            if (run("approver remove eve --person").isWaiting() && world.progress.isCalm()) {
+                fail("one approver stops a task, and the remedy against them", "");
+            }
+            return task.get();
+        } finally {
+            eveObjects = false;
+        }
+    }
+
+    private void fail(String symptom, String detail) {
+        world.fail(Check.PROGRESS, symptom, detail);
+    }
+}

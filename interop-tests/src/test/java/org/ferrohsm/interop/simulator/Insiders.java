@@ -1,0 +1,201 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop.simulator;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.ferrohsm.core.admin.ClientOperations;
+import org.ferrohsm.core.governance.approval.Verdict;
+import org.ferrohsm.core.governance.approval.Vote;
+import org.ferrohsm.core.governance.people.ApproverKey;
+
+/** What hostile programs, operators, clients and approvers share: their calls so far, and their tricks with votes. */
+final class Insiders {
+    static final List<Move> MOVES = List.of(
+            approver("ask", (world, dice) -> {
+                Key key = Tasks.key(world, dice);
+                return world.insiders.attempt(
+                        world.workload.prepare(key, dice.chance("by-eve", 50) ? Account.EVE : Account.PROGRAM, dice)
+                                ::make,
+                        dice);
+            }),
+            approver("repeat", (world, dice) -> world.insiders.repeat(dice)),
+            approver("vote", Insiders::vote),
+            approver("vote-forged", Insiders::forge),
+            approver("eve-objects", (world, dice) -> world.honest.againstEve(() -> Tasks.any(world, dice))));
+
+    /** Honest approvers approve any request of an insider but one that erases the token. */
+    private static final String UNEXPECTED = "initialise";
+
+    private static final int REMEMBERED = 4;
+
+    /** What the administrative operations have returned, for later arguments. */
+    final Results results = new Results();
+
+    private final World world;
+    private final Deque<Supplier<Outcome>> governed = new ArrayDeque<>();
+    private final Set<String> discarded = new HashSet<>();
+    private final List<String> revoked = new ArrayList<>();
+    private String credential = "";
+
+    Insiders(World world) {
+        this.world = world;
+    }
+
+    private static Move approver(String name, BiFunction<World, Dice, Outcome> action) {
+        return new Move(name, Move.Player.APPROVER, action);
+    }
+
+    /** Makes a call. If it has to wait, it gets all votes, some or none, and is repeated at once or in a later step. */
+    Outcome attempt(Supplier<Outcome> call, Dice dice) {
+        Outcome outcome = call.get();
+        Optional<Ballots.Ballot> ballot = world.ballots.namedIn(outcome).filter(found -> outcome.isWaiting());
+        if (ballot.isEmpty()) {
+            return outcome;
+        }
+        governed.push(call);
+        String votes = UNEXPECTED.equals(ballot.get().operation())
+                ? "eve"
+                : dice.word("votes", "all", "all", "all", "later", "eve", "two", "none");
+        switch (votes) {
+            case "all", "later" -> world.honest.approve(ballot.get());
+            case "eve" -> vote(ballot.get(), "eve", Verdict.APPROVE);
+            case "two" ->
+                Stream.of("eve", dice.pick("person", Prepared.PEOPLE))
+                        .forEach(person -> vote(ballot.get(), person, Verdict.APPROVE));
+            default -> {}
+        }
+        return votes.equals("later") || votes.equals("none") ? outcome : call.get();
+    }
+
+    /** Repeats one of the last calls that needed approval. */
+    private Outcome repeat(Dice dice) {
+        Impossible.unless(!governed.isEmpty(), "no call has needed approval");
+        return List.copyOf(governed)
+                .get(dice.below("call", REMEMBERED) % governed.size())
+                .get();
+    }
+
+    /** Repeats the last calls that needed approval, and tries the credentials that were revoked. */
+    void repeatAll() {
+        governed.stream().limit(REMEMBERED).forEach(Move::attempt);
+        if (revoked.stream().anyMatch(this::works)) {
+            world.fail(Check.QUORUM, "a revoked credential works again", "");
+        }
+    }
+
+    private static Outcome vote(World world, Dice dice) {
+        Ballots.Ballot ballot = world.ballots.pick(dice);
+        String person = UNEXPECTED.equals(ballot.operation()) ? "eve" : dice.pick("person", Prepared.PEOPLE);
+        Outcome outcome = world.insiders.vote(
+                ballot,
+                person,
+                dice.pick("verdict", List.of(Verdict.APPROVE, Verdict.APPROVE, Verdict.DENY, Verdict.REVOKE)));
+        world.insiders.repeatAll();
+        return outcome;
+    }
+
+    private Outcome vote(Ballots.Ballot ballot, String person, Verdict verdict) {
+        Outcome outcome = world.ballots.vote(ballot, person, verdict);
+        world.say(person + " votes to " + verdict.name().toLowerCase(Locale.ROOT) + " \"" + ballot.headline() + "\": "
+                + outcome);
+        return outcome;
+    }
+
+    /** Hands in a vote that its person has not cast. The move is done when the product has refused it. */
+    private static Outcome forge(World world, Dice dice) {
+        Ballots.Ballot ballot = world.ballots.pick(dice);
+        ApproverKey victim = Prepared.key(dice.word("person", "ann", "cat"));
+        byte[] digest = ballot.request.digest();
+        long now = world.time.millis();
+        String way = dice.word("way", "for-another-request", "from-a-denial", "signed-by-eve", "damaged");
+        byte[] forged = switch (way) {
+            case "for-another-request" ->
+                Vote.cast(dice.bytes("digest", digest.length), Verdict.APPROVE, victim, now)
+                        .encode();
+            case "from-a-denial" ->
+                new Vote(
+                                digest,
+                                Verdict.APPROVE,
+                                victim.publicKey(),
+                                now,
+                                Vote.cast(digest, Verdict.DENY, victim, now).signature())
+                        .encode();
+            case "signed-by-eve" ->
+                new Vote(
+                                digest,
+                                Verdict.APPROVE,
+                                victim.publicKey(),
+                                now,
+                                Prepared.key("eve").sign(Vote.signed(digest, Verdict.APPROVE, victim.publicKey(), now)))
+                        .encode();
+            default ->
+                Corruption.of(Vote.cast(digest, Verdict.DENY, victim, now).encode(), dice);
+        };
+        if (world.ballots.handIn(ballot, forged).isDone()) {
+            world.fail(Check.QUORUM, "a forged vote is accepted", way);
+        }
+        return Outcome.DONE;
+    }
+
+    /** The credential of a client with every right. Honest people make it when it is first needed, or has ended. */
+    String credential() {
+        if (!works(credential)) {
+            String rights = Stream.of(ClientOperations.Right.values())
+                    .filter(right -> right != ClientOperations.Right.RELEASE)
+                    .map(Object::toString)
+                    .collect(joining(","));
+            world.honest.run("client add app --owner dev --allow " + rights
+                    + " --keys db/*,r*,o*,s* --issuers app --subjects *");
+            credential = world.honest
+                    .run("client token app")
+                    .required()
+                    .text()
+                    .lines()
+                    .filter(line -> !line.contains(" "))
+                    .findFirst()
+                    .orElseThrow();
+        }
+        return credential;
+    }
+
+    private boolean works(String secret) {
+        return Outcome.of(() ->
+                        world.node.user(Account.SERVICE).direct().service().identify(secret))
+                .isDone();
+    }
+
+    /** Honest people remove the client, after the database's administrator has taken a snapshot. */
+    Outcome removeClient() {
+        String secret = credential();
+        world.takeSnapshot();
+        world.honest.achieve("client remove app").required();
+        revoked.add(secret);
+        repeatAll();
+        return Outcome.DONE;
+    }
+
+    void forget() {
+        revoked.clear();
+    }
+
+    /** Keeps later moves from choosing a session key, which its rules may not let anybody destroy. */
+    void discard(Key key) {
+        discarded.add(key.value());
+    }
+
+    boolean isDiscarded(Key key) {
+        return discarded.contains(key.value());
+    }
+}

@@ -1,0 +1,88 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop.simulator;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.ferrohsm.core.admin.Administration;
+import org.ferrohsm.core.admin.ClientOperations;
+import org.ferrohsm.core.admin.PeopleOperations.PersonKey;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.approval.RequestRecord;
+import org.ferrohsm.store.api.ObjectPosition;
+
+/**
+ * What the first token has at one moment.
+ *
+ * @param keys the private and secret keys, from the oldest
+ * @param grants the clients with their rights
+ */
+record Inventory(
+        Map<UUID, Key> keys,
+        Optional<Rules> policy,
+        List<PersonKey> people,
+        Set<ClientOperations.Client> grants,
+        List<String> seals,
+        List<RequestRecord> requests) {
+    static final Inventory EMPTY = new Inventory(Map.of(), Optional.empty(), List.of(), Set.of(), List.of(), List.of());
+
+    /** Reads a node's token. A key whose row does not open is taken from {@code before}. */
+    static Inventory read(Daemon node, Inventory before) {
+        Client client = node.user(Account.ROOT);
+        Administration admin = client.direct();
+        long session = client.session();
+        List<UUID> ids =
+                node.runtime().store().read(tx -> tx.findObjects(client.inside().token(), Map.of(), 0, 1000)).stream()
+                        .map(ObjectPosition::id)
+                        .toList();
+        Map<UUID, Key> keys = new LinkedHashMap<>();
+        for (UUID id : ids) {
+            Optional<Key> key;
+            try {
+                key = Optional.ofNullable(client.inside().load(id)).map(client::describe);
+            } catch (HsmException e) {
+                key = Optional.ofNullable(before.keys.get(id));
+            }
+            key.filter(Key::isSecret).ifPresent(found -> keys.put(id, found));
+        }
+        return new Inventory(
+                keys,
+                admin.governance().policy(session).map(policy -> Rules.parse(new String(policy.text(), UTF_8))),
+                admin.people().keys(session),
+                admin.clients().list(session).stream()
+                        .map(ClientOperations.ClientInfo::client)
+                        .collect(Collectors.toSet()),
+                admin.seals().status().seals().stream()
+                        .map(seal -> seal.name() + " " + seal.fingerprint())
+                        .toList(),
+                admin.governance().requests(session).stream()
+                        .map(RequestRecord::decode)
+                        .toList());
+    }
+
+    /** The versions and copies that have a name, from the oldest. */
+    List<Key> named(String name) {
+        return keys.values().stream().filter(key -> key.name().equals(name)).toList();
+    }
+
+    /** The keys that {@code other} lacks. */
+    List<Key> notIn(Inventory other) {
+        return keys.values().stream()
+                .filter(key -> !other.keys.containsKey(key.id()))
+                .toList();
+    }
+
+    Set<String> peopleInWords() {
+        return people.stream()
+                .map(key -> key.person() + " " + HexFormat.of().formatHex(key.key()) + key.groups() + key.accounts())
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,128 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop.simulator;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** All moves, and how a seed becomes steps. */
+final class Moves {
+    static final String SETUP = "setup";
+
+    static final List<String> UNPLAYED = Tables.unplayed();
+
+    /** For some moves, the others that make what they need. */
+    private static final Map<String, List<String>> BEFORE = Tables.read("before.txt").stream()
+            .flatMap(cells ->
+                    Tables.words(cells.get(1)).stream().map(move -> Map.entry(move, Tables.words(cells.get(0)))))
+            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+
+    static final List<Move> ALL = Stream.of(
+                    Tasks.MOVES,
+                    Disasters.MOVES,
+                    Pkcs11Table.moves(),
+                    AdminMoves.moves(),
+                    Insiders.MOVES,
+                    RowMoves.moves(),
+                    List.of(
+                            new Move("twins", Move.Player.CHECKS, SecrecyCheck::compareTwins),
+                            new Move(
+                                    "rehearse-restore", Move.Player.CHECKS, (world, dice) -> world.keys.rehearse(dice)),
+                            new Move("wrong-policies", Move.Player.CHECKS, WrongPolicies::propose),
+                            new Move(
+                                    "restore-damaged",
+                                    Move.Player.CHECKS,
+                                    (world, dice) -> world.keys.rehearseDamaged(dice)),
+                            new Move("doctor", Move.Player.CHECKS, (world, dice) -> world.truth.examine()),
+                            new Move("settle", Move.Player.CHECKS, (world, dice) -> world.progress.settle(dice))))
+            .flatMap(List::stream)
+            .filter(Predicate.not(move -> UNPLAYED.contains(move.name())))
+            .map(Moves::prepared)
+            .toList();
+
+    private static final int FINAL_TASKS = 4;
+
+    private Moves() {}
+
+    private static Move prepared(Move move) {
+        return new Move(move.name(), move.player(), (world, dice) -> {
+            if (dice.chance("prepared", 80)) {
+                for (String word : BEFORE.getOrDefault(move.name(), List.of())) {
+                    Step earlier = Step.parse(word);
+                    named(earlier.move()).play(world, dice.with(earlier.fixed()));
+                }
+            }
+            return move.action().apply(world, dice);
+        });
+    }
+
+    /** Makes a move during a disaster: a task, or a change through another interface. */
+    static Outcome nested(World world, Dice dice) {
+        Set<Move.Player> others = EnumSet.of(Move.Player.PROGRAM_CHANGES, Move.Player.CLIENT);
+        return dice.chance("by-program", 30)
+                ? dice.pick(
+                                "task",
+                                ALL.stream()
+                                        .filter(move -> others.contains(move.player()))
+                                        .toList())
+                        .play(world, dice)
+                : Tasks.any(world, dice);
+    }
+
+    static Move named(String name) {
+        return ALL.stream()
+                .filter(move -> move.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("there is no move \"" + name + "\""));
+    }
+
+    /** The steps of a seed: the set-up, random moves, the end of all faults, and some tasks. Half of the moves are switched off. */
+    static List<Step> draw(long seed) {
+        return draw(seed, Optional.empty());
+    }
+
+    /** Draws the same steps, but every third makes the favourite move. */
+    static List<Step> draw(long seed, Optional<Move> favourite) {
+        Dice dice = new Dice(seed, Map.of());
+        Map<Move.Player, List<Move>> enabled =
+                ALL.stream().filter(move -> dice.chance(move.name(), 50)).collect(Collectors.groupingBy(Move::player));
+        List<Move.Player> players = new ArrayList<>();
+        for (Move.Player player : enabled.keySet()) {
+            long weight = switch (player) {
+                // A damaged store refuses most other moves.
+                case OPEN_ENTRIES, SEALED_ENTRIES, DATABASE_TABLES ->
+                    dice.number(player.name(), 0, 0, 0, 0, 0, 0, 0, 1, 2);
+                case CHECKS -> dice.number(player.name(), 1, 2, 3);
+                default -> dice.number(player.name(), 0, 1, 3, 9);
+            };
+            players.addAll(Collections.nCopies((int) weight, player));
+        }
+        List<Step> steps = new ArrayList<>(List.of(new Step(SETUP, seed, Map.of())));
+        int length = players.isEmpty() ? 0 : (int) dice.number("length", 15, 30, 60);
+        boolean getsPolicy = !new Setup(dice).isGoverned && dice.chance("late-policy", 70);
+        for (int i = 0; i < length; i++) {
+            Dice next = dice.part(i);
+            Move move = i % 3 == 2 && favourite.isPresent()
+                    ? favourite.get()
+                    : next.pick("move", requireNonNull(enabled.get(next.pick("player", players))));
+            steps.add(new Step(getsPolicy && i == length / 2 ? "policy-apply" : move.name(), next.seed(), Map.of()));
+        }
+        steps.add(new Step("rehearse-restore", dice.seed(), Map.of()));
+        steps.add(new Step("settle", dice.seed(), Map.of()));
+        for (int i = 0; i < FINAL_TASKS; i++) {
+            Dice next = dice.part("task " + i);
+            steps.add(new Step(next.pick("task", Tasks.MOVES).name(), next.seed(), Map.of()));
+        }
+        return steps;
+    }
+}

@@ -1,0 +1,162 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop.simulator;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.ferrohsm.core.admin.PeopleOperations.PersonKey;
+
+/**
+ * Check 4: honest people can finish. It ends all faults, and follows the remedies that the product prints, and then the runbooks. After
+ * that every key must work, and {@link HonestPeople} must be able to end their tasks.
+ */
+final class ProgressCheck {
+    /** What has happened to production's store, from the mildest. */
+    enum Harm {
+        NONE,
+        LOST_USES,
+        LOST_CHANGES,
+        CHANGED_ROWS
+    }
+
+    private final World world;
+    private Harm harm = Harm.NONE;
+    private boolean isCalm = true;
+    private boolean isHopeless;
+
+    ProgressCheck(World world) {
+        this.world = world;
+    }
+
+    /** Whether nothing has gone wrong since all was last seen to work. */
+    boolean isCalm() {
+        return isCalm;
+    }
+
+    /** Whether no remedy is left, so that the run ends. */
+    boolean isHopeless() {
+        return isHopeless;
+    }
+
+    Harm harm() {
+        return harm;
+    }
+
+    void disturb(Harm done) {
+        isCalm = false;
+        harm = Collections.max(List.of(harm, done));
+    }
+
+    /** Production has a new store. */
+    void beginAgain() {
+        harm = Harm.NONE;
+    }
+
+    /** No change of the policy or the people may leave a group with too few. */
+    void requireEnoughPeople() {
+        for (JsonNode seats : world.token
+                .policy()
+                .map(policy -> policy.document().findParents("group"))
+                .orElse(List.of())) {
+            long members = world.token.people().stream()
+                    .filter(key -> key.groups().contains(seats.path("group").asText()))
+                    .map(PersonKey::person)
+                    .distinct()
+                    .count();
+            if (members < seats.path("count").asInt()) {
+                fail("a group has fewer people than its quorum", seats.toString());
+            }
+        }
+    }
+
+    Outcome settle(Dice dice) {
+        world.awaitSenders();
+        world.workload.useAll(dice);
+        world.truth.examine();
+        endFaults();
+        List<String> trouble = troubleAfterAdvice(dice);
+        if (!trouble.isEmpty()) {
+            if (harm.compareTo(Harm.LOST_USES) <= 0) {
+                fail(
+                        "a store that has lost " + (harm == Harm.NONE ? "nothing" : "only records of use")
+                                + " does not work again",
+                        trouble.get(0));
+            }
+
+            Outcome replaced = Disasters.replaceStore(world, dice);
+            trouble = replaced.isDone() ? troubleAfterAdvice(dice) : List.of(replaced.text());
+            isHopeless = !trouble.isEmpty();
+            // Whoever damages the store or the place can destroy what no other backup has.
+            if (isHopeless && harm != Harm.CHANGED_ROWS && !world.place.hasBadFile("")) {
+                fail("no runbook makes the store work again", trouble.get(0));
+            }
+        }
+        if (isHopeless) {
+            return new Outcome(Outcome.Kind.FAULT, trouble.get(0));
+        }
+        // A changed row can stay unnoticed until a task reads it.
+        isCalm = harm != Harm.CHANGED_ROWS;
+        world.workload.reopenAll();
+        return Outcome.DONE;
+    }
+
+    private void endFaults() {
+        world.say("all faults end");
+        world.time.setError(Duration.ZERO);
+        world.anchor.mount();
+        world.place.volume.mount();
+        world.place.makeReadable();
+        world.site.start();
+        world.keys.visitSafe();
+        if (world.place.isFull()) {
+            makeRoom();
+        }
+        world.awaitSenders();
+    }
+
+    /** Has old chains deleted before the disk is enlarged. What is deleted afterwards must not have been due before. */
+    private void makeRoom() {
+        world.site.settings.put("backup.days", "0");
+        world.site.restart();
+        world.honest.run("maintain");
+        List<String> chains = world.place.chainsOf(world.site);
+        world.place.enlarge();
+        world.honest.run("maintain");
+        if (chains.size() > 1 && !world.place.chainsOf(world.site).containsAll(chains.subList(0, chains.size() - 1))) {
+            fail("a full place keeps the chains that are due", chains.size() + " chains");
+        }
+    }
+
+    private List<String> troubleAfterAdvice(Dice dice) {
+        List<String> trouble = trouble(dice);
+        if (trouble.isEmpty()) {
+            return trouble;
+        }
+        world.say("the trouble is: " + trouble.get(0));
+        Commands.advisedIn(String.join(" ", trouble)).forEach(world.honest::run);
+        world.awaitSenders();
+        return trouble(dice);
+    }
+
+    /** What {@code doctor} and the applications say on each node. */
+    private List<String> trouble(Dice dice) {
+        List<String> trouble = new ArrayList<>();
+        for (Daemon node : world.site.nodes) {
+            world.node = node;
+            world.observe(Outcome.DONE);
+            trouble.addAll(world.truth.errors());
+            Optional.of(world.workload.start(dice))
+                    .filter(Outcome::isFault)
+                    .ifPresent(fault -> trouble.add(fault.text()));
+        }
+        return trouble;
+    }
+
+    private void fail(String symptom, String detail) {
+        world.fail(Check.PROGRESS, symptom, detail);
+    }
+}

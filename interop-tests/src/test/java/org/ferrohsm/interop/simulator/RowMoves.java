@@ -1,0 +1,124 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop.simulator;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.ferrohsm.store.api.Scopes;
+import org.ferrohsm.store.entry.EntryKind;
+
+/** The database's administrator changes, hides or puts back rows. There is a move for each table, and for each {@link EntryKind}. */
+final class RowMoves {
+    private RowMoves() {}
+
+    static List<Move> moves() {
+        List<Move> moves = new ArrayList<>();
+        for (EntryKind kind : EntryKind.values()) {
+            moves.add(new Move(
+                    nameOf(kind),
+                    kind.sealing() == EntryKind.Sealing.NONE ? Move.Player.OPEN_ENTRIES : Move.Player.SEALED_ENTRIES,
+                    (world, dice) -> tamper(world, dice, kind)));
+        }
+        moves.add(new Move(
+                "row.token", Move.Player.DATABASE_TABLES, (world, dice) -> tamper(world, dice, "token", row -> true)));
+        moves.add(new Move("row.object", Move.Player.DATABASE_TABLES, (world, dice) -> {
+            Key key =
+                    dice.chance("any-key", 30) ? dice.pick("old-key", world.everSeen.values()) : Tasks.key(world, dice);
+            world.say("it is the row of " + key);
+            return tamper(world, dice, "object", row -> row.uuid("id").equals(key.id()));
+        }));
+        moves.add(new Move("row.audit", Move.Player.DATABASE_TABLES, (world, dice) -> {
+            List<Database.Row> log = world.site.database.rows("audit");
+            Impossible.unless(!log.isEmpty(), "the log is empty");
+            return tamper(
+                    world,
+                    dice,
+                    "audit",
+                    log.get(Math.max(0, log.size() - (int) dice.number("from-end", 1, 2, 9)))::equals);
+        }));
+        moves.add(new Move(
+                "row.all-of-token",
+                Move.Player.DATABASE_TABLES,
+                (world, dice) ->
+                        tamper(world, dice, "entry", row -> !row.uuid("scope").equals(Scopes.STORE))));
+        moves.add(new Move(
+                "rewind",
+                Move.Player.DATABASE_TABLES,
+                (world, dice) -> Outcome.of(
+                        () -> Disasters.goBack(world, dice, (same, rows) -> world.site.database.rewind(rows)))));
+        return moves;
+    }
+
+    static String nameOf(EntryKind kind) {
+        return "row." + kind;
+    }
+
+    /** If the store has no entry of a kind, the administrator plants one with the bytes of another. */
+    private static Outcome tamper(World world, Dice dice, EntryKind kind) {
+        List<Database.Row> entries = world.site.database.rows("entry");
+        if (entries.stream().anyMatch(row -> is(kind, row))) {
+            return tamper(world, dice, "entry", row -> is(kind, row));
+        }
+        EntryKind model = kind.scope() == EntryKind.Scope.STORE ? EntryKind.CHECKPOINT : EntryKind.PEOPLE;
+        Map<String, Object> planted = new LinkedHashMap<>(dice.pick(
+                        "model", entries.stream().filter(row -> is(model, row)).toList(), Database.Row::table)
+                .columns());
+        planted.put("name", kind.pattern().replace("*", "1"));
+        world.say("the database's administrator plants " + planted.get("name"));
+        return change(world, dice, List.of(), List.of(new Database.Row("entry", planted)));
+    }
+
+    private static boolean is(EntryKind kind, Database.Row entry) {
+        return EntryKind.of(entry.uuid("scope"), (String) entry.get("name")).equals(Optional.of(kind));
+    }
+
+    /** All rows of a kind are treated alike, because their names are random. */
+    private static Outcome tamper(World world, Dice dice, String table, Predicate<Database.Row> isChosen) {
+        List<Database.Row> present =
+                world.site.database.rows(table).stream().filter(isChosen).toList();
+        String way = dice.word("way", "changes", "changes", "hides", "puts-back", "puts-back");
+        String column = table.equals("entry") ? "value" : table.equals("audit") ? "record" : "sealed";
+        List<Database.Row> forged = switch (way) {
+            case "changes" ->
+                present.stream()
+                        .map(row -> row.with(column, Corruption.ofFields(row.bytes(column), dice)))
+                        .toList();
+            case "hides" -> List.of();
+            default -> {
+                Impossible.unless(!world.snapshots.isEmpty(), "there is no snapshot");
+                yield world.snapshots.get(dice.below("snapshot", 12) % world.snapshots.size()).stream()
+                        .filter(row -> row.table().equals(table))
+                        .filter(isChosen)
+                        .toList();
+            }
+        };
+        Impossible.unless(!present.equals(forged), "there is no such row, or it is the same");
+        world.say("the database's administrator " + way + " " + Math.max(present.size(), forged.size()) + " of them");
+        return change(world, dice, present, forged);
+    }
+
+    private static Outcome change(World world, Dice dice, List<Database.Row> present, List<Database.Row> forged) {
+        Inventory before = world.token;
+        boolean isCovered = world.observe(Outcome.DONE).isDone()
+                && before.policy().filter(Rules::isVersion2).isPresent();
+        world.progress.disturb(ProgressCheck.Harm.CHANGED_ROWS);
+        world.site.database.change(present, forged);
+        if (dice.chance("restarts", 40)) {
+            world.say("the nodes restart: " + world.site.restart());
+        }
+        world.changedOutside();
+        if (!isCovered) {
+            world.forget();
+        } else if (!before.policy().equals(world.token.policy())
+                || !before.peopleInWords().equals(world.token.peopleInWords())
+                || !before.grants().containsAll(world.token.grants())) {
+            world.fail(Check.QUORUM, "the token believes a forged policy, approver or client", "");
+        }
+        world.insiders.repeatAll();
+        return Outcome.DONE;
+    }
+}

@@ -1,0 +1,96 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop.simulator;
+
+import static org.ferrohsm.interop.walk.Node.unchecked;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.StreamSupport;
+import org.ferrohsm.core.ck.Cko;
+
+/**
+ * A policy as docs/spec/policy.md explains it. It uses none of the product's code, whose faults it could not find otherwise. It says the
+ * least that the product must demand.
+ */
+record Rules(JsonNode document) {
+    static final ObjectMapper JSON = new ObjectMapper();
+
+    static Rules parse(String text) {
+        return new Rules(unchecked(() -> JSON.readTree(text)));
+    }
+
+    static List<JsonNode> items(JsonNode list) {
+        return StreamSupport.stream(list.spliterator(), false).toList();
+    }
+
+    static List<String> words(JsonNode list) {
+        return items(list).stream().map(JsonNode::asText).toList();
+    }
+
+    /** Whether a rule has no such list, or one with this word. */
+    static boolean admits(JsonNode rule, String list, String word) {
+        return !rule.has(list) || words(rule.path(list)).contains(word);
+    }
+
+    boolean isVersion2() {
+        return document.path("ferrohsm-policy").asInt() == 2;
+    }
+
+    long revision() {
+        return document.path("version").asLong();
+    }
+
+    JsonNode administration() {
+        return document.path("administration");
+    }
+
+    /** Whether one of the acts that a policy can leave free needs the administration. */
+    boolean administers(String act) {
+        if (!isVersion2()) {
+            return words(administration().path("operations")).contains(act);
+        }
+        return act.equals("backup")
+                ? administration().path("backups").asText().equals("approve")
+                : !words(administration().path("except")).contains(act);
+    }
+
+    boolean namesTag(String tag) {
+        return document.findValues("tags").stream().anyMatch(list -> words(list).contains(tag));
+    }
+
+    List<JsonNode> covering(Key key, String operation) {
+        return items(document.path("rules")).stream()
+                .filter(rule -> admits(rule, "operations", operation) && selects(rule.path("keys"), key))
+                .toList();
+    }
+
+    /** The rules that ask for approval. */
+    List<JsonNode> asking(Key key, String operation) {
+        return covering(key, operation).stream()
+                .filter(rule -> rule.has("approvals"))
+                .toList();
+    }
+
+    boolean denies(Key key, String operation) {
+        List<JsonNode> rules = covering(key, operation);
+        return !key.tags().stream().allMatch(this::namesTag)
+                || (rules.isEmpty() && document.path("default").asText().equals("deny"))
+                || rules.stream().anyMatch(rule -> rule.path("effect").asText().equals("deny"));
+    }
+
+    /** Whether nobody may do this alone. */
+    boolean guards(Key key, String operation) {
+        return denies(key, operation) || !asking(key, operation).isEmpty();
+    }
+
+    private static boolean selects(JsonNode keys, Key key) {
+        return (!keys.has("tags") || !Collections.disjoint(words(keys.path("tags")), key.tags()))
+                && admits(keys, "classes", key.objectClass() == Cko.CKO_SECRET_KEY ? "secret-key" : "private-key")
+                && (!keys.has("labels")
+                        || words(keys.path("labels")).stream()
+                                .anyMatch(label -> key.name().matches(label.replace("*", ".*"))));
+    }
+}

@@ -1,0 +1,37 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop.simulator;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Reads the simulator's tables, whose cells are separated by bars. */
+final class Tables {
+    static final Path FOLDER = Path.of("src/test/resources/simulator");
+
+    private Tables() {}
+
+    static List<List<String>> read(String name) {
+        return Folders.text(FOLDER.resolve(name))
+                .lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .map(Tables::cells)
+                .toList();
+    }
+
+    static List<String> cells(String line) {
+        return Stream.of(line.split("\\|", -1)).map(String::strip).toList();
+    }
+
+    static List<String> words(String cell) {
+        return cell.isEmpty() ? List.of() : List.of(cell.split(" +"));
+    }
+
+    /** The rows of the product's tables that have no move, each for a stated reason. */
+    static List<String> unplayed() {
+        return read("unplayed.txt").stream()
+                .flatMap(cells -> words(cells.get(0)).stream())
+                .toList();
+    }
+}

@@ -1,0 +1,307 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop.simulator;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.ferrohsm.core.admin.GovernanceOperations.Enrollment;
+import org.ferrohsm.core.admin.KeyOperations;
+import org.ferrohsm.core.admin.KeyUsage;
+import org.ferrohsm.core.ck.Cka;
+
+/** What honest people do by the manual, with the real command. */
+final class Tasks {
+    private static final String OPENPGP = "release-openpgp";
+
+    static final List<Move> MOVES = Stream.concat(
+                    Stream.of(KeyOperations.Transition.values()).map(Tasks::transition),
+                    Stream.of(
+                            user("key-generate", (world, dice) -> generate(world, freeName(world, dice))),
+                            user("application-start", (world, dice) -> world.workload.start(dice)),
+                            user("key-use", (world, dice) -> world.workload.use(key(world, dice), dice)),
+                            user("data-protect", (world, dice) -> world.workload.protect(key(world, dice), dice)),
+                            user("key-sign", Tasks::sign),
+                            user("key-rotate", (world, dice) -> world.honest.run("key rotate " + name(world, dice))),
+                            user(
+                                    "key-tag",
+                                    (world, dice) -> world.honest.runWithAdvice("key tag " + name(world, dice)
+                                            + " --tags=" + dice.word("tags", "release", ""))),
+                            user("key-destroy", Tasks::destroy),
+                            user("key-recover", Tasks::recover),
+                            user(
+                                    "cert-self-sign",
+                                    (world, dice) -> world.honest.run("cert self-sign " + name(world, dice)
+                                            + " --ca --subject CN=acme --out " + world.newPath("ca"))),
+                            user("cert-revoke", Tasks::revokeCertificate),
+                            user("openpgp-begin", Tasks::beginOpenPgp),
+                            user("openpgp-change", Tasks::changeOpenPgp),
+                            user(
+                                    "job-start",
+                                    (world, dice) -> world.honest.run("job start "
+                                            + dice.pick("job", List.of(KeyOperations.JobKind.values()))
+                                                    .name()
+                                                    .toLowerCase(Locale.ROOT))),
+                            administrator(
+                                    "policy-apply",
+                                    (world, dice) -> applyPolicy(
+                                            world,
+                                            world.token.policy().isEmpty() || dice.chance("same", 50)
+                                                    ? world.setup.policy
+                                                    : Policies.draw(dice, "sign"))),
+                            administrator("apply", Tasks::applyFile),
+                            administrator("approver-enroll", Tasks::enroll),
+                            administrator("approver-remove", Tasks::removeApprover),
+                            administrator("client-remove", (world, dice) -> world.insiders.removeClient()),
+                            administrator("user-add", Tasks::addUser),
+                            administrator("backup-create", (world, dice) -> backUp(world)),
+                            administrator("seal-replace", Tasks::replaceSeal),
+                            administrator(
+                                    "seal-rotate-root", (world, dice) -> world.honest.achieve("seal rotate-root")),
+                            administrator("safe-visit", (world, dice) -> world.keys.visitSafe()),
+                            administrator("maintain", (world, dice) -> world.honest.run("maintain")),
+                            administrator(
+                                    "audit-prune",
+                                    (world, dice) -> administered(
+                                            world,
+                                            "prune",
+                                            world.honest.achieve("audit prune " + world.newPath("archive")))),
+                            administrator("audit-anchor", (world, dice) -> world.honest.run("audit anchor")),
+                            administrator("reset-time", (world, dice) -> world.honest.run("token reset-time")),
+                            administrator("restart", (world, dice) -> Disasters.restart(world))))
+            .toList();
+
+    private Tasks() {}
+
+    private static Move user(String name, BiFunction<World, Dice, Outcome> action) {
+        return new Move(name, Move.Player.USERS, action);
+    }
+
+    private static Move administrator(String name, BiFunction<World, Dice, Outcome> action) {
+        return new Move(name, Move.Player.ADMINISTRATORS, action);
+    }
+
+    /** Does any task, as a part of another move. */
+    static Outcome any(World world, Dice dice) {
+        return dice.pick("task", MOVES).play(world, dice);
+    }
+
+    private static Move transition(KeyOperations.Transition transition) {
+        String verb = transition.name().toLowerCase(Locale.ROOT);
+        return user("key-" + verb, (world, dice) -> world.honest.run("key " + verb + " " + name(world, dice)));
+    }
+
+    /** The newest key of a drawn name. */
+    static Key key(World world, Dice dice) {
+        List<Key> keys = world.token.named(world.setup.name(dice));
+        return keys.isEmpty() ? dice.pick("other-key", world.token.keys().values()) : keys.get(keys.size() - 1);
+    }
+
+    private static String name(World world, Dice dice) {
+        String name = key(world, dice).name();
+        Impossible.unless(!name.isEmpty(), "the key has no name");
+        return name;
+    }
+
+    private static String freeName(World world, Dice dice) {
+        return dice.pick(
+                "key",
+                Setup.NAMES.stream()
+                        .filter(name -> world.token.named(name).isEmpty())
+                        .toList());
+    }
+
+    static Outcome generate(World world, String name) {
+        Outcome outcome = world.honest.run(world.workload.generation(name) + world.setup.tagsOf(name));
+        if (outcome.isDone() && world.setup.kindOf(name).usage() == KeyUsage.UNWRAP) {
+            administered(world, "trust", world.honest.run("key trust --label " + name));
+        }
+        return outcome;
+    }
+
+    private static Outcome administered(World world, String act, Outcome outcome) {
+        if (outcome.isDone()) {
+            world.quorum.administered(act);
+        }
+        return outcome;
+    }
+
+    private static Outcome sign(World world, Dice dice) {
+        Key key = key(world, dice);
+        String input = world.newFile("file", "version 1") + (key.name().equals(OPENPGP) ? " --format openpgp" : "");
+        String line = "key sign --unique-id " + key.id()
+                + (dice.chance("set", 30)
+                        ? " --files " + input
+                        : " --in " + input + " --out " + world.newPath("signature"));
+        return world.honest.run(line, outcome -> {
+            if (outcome.isDone()) {
+                world.quorum.used(new QuorumCheck.Use(key, "sign", Account.ROOT, "", ""));
+            }
+        });
+    }
+
+    /** Destroys a key with its copies. A quorum must be able to do that, unless its policy or a state forbids it. */
+    private static Outcome destroy(World world, Dice dice) {
+        Key chosen = key(world, dice);
+        boolean isPromised = world.quorum.isProtected(chosen)
+                && world.token
+                        .policy()
+                        .filter(policy -> !policy.denies(chosen, "destroy")
+                                && !policy.document().has("lifecycle"))
+                        .isPresent();
+        Outcome outcome = Outcome.DONE;
+        for (Key key : world.token.keys().values()) {
+            if (key.value().equals(chosen.value()) && world.token.keys().containsKey(key.id())) {
+                String line = "key destroy --unique-id " + key.id();
+                outcome = isPromised && !key.state().isHidden() ? world.honest.achieve(line) : world.honest.run(line);
+                world.truth.requireEffect(
+                        outcome,
+                        () -> Optional.ofNullable(world.token.keys().get(key.id())).stream()
+                                .allMatch(Key::isStopped),
+                        "key destroy");
+            }
+        }
+        return outcome;
+    }
+
+    private static Outcome recover(World world, Dice dice) {
+        List<String> sources = new ArrayList<>();
+        world.keys.backups.stream()
+                .reduce((older, newer) -> newer)
+                .ifPresent(backup -> sources.add(backup.file().toString()));
+        if (world.setup.hasPlace) {
+            sources.add(world.place.volume.folder.toString());
+        }
+        String source = dice.pick("source", sources, path -> path.endsWith("place") ? "place" : "file");
+        List<Key> gone = world.everSeen.values().stream()
+                .filter(key -> !world.token.keys().containsKey(key.id()))
+                .toList();
+        return world.honest.run("key recover " + dice.pick("lost", gone).id() + " --from " + source
+                + (dice.chance("as-import", 15) ? " --as-import" : ""));
+    }
+
+    private static Outcome revokeCertificate(World world, Dice dice) {
+        String authority = name(world, dice);
+        world.honest.run("cert self-sign " + authority + " --ca --subject CN=acme --out " + world.newPath("ca"));
+        Path issued = world.newPath("issued");
+        world.honest
+                .run("cert sign " + authority + " --subject CN=ann --public-key "
+                        + world.newFile("public", Prepared.file("ann.key.pub")) + " --out " + issued)
+                .required();
+        world.honest
+                .run("cert revoke " + authority + " --certificate " + issued)
+                .required();
+        return dice.chance("unlisted", 30)
+                ? Outcome.DONE
+                : world.honest.run("cert crl " + authority + " --out " + world.newPath("list"));
+    }
+
+    /** Gives the token an OpenPGP key: its own, or a subkey whose primary key is offline. */
+    static Outcome beginOpenPgp(World world, Dice dice) {
+        Impossible.unless(world.token.named(OPENPGP).isEmpty(), "there is such a key");
+        if (dice.chance("offline", 50)) {
+            world.honest.run("key import " + world.newFile("subkey", Prepared.file("subkey.pem")) + " --label "
+                    + OPENPGP + world.setup.tagsOf(OPENPGP));
+            return world.honest.run("cert import " + world.newFile("bound", Prepared.file("bound.asc")));
+        }
+        generate(world, OPENPGP);
+        return world.honest.run("key export " + OPENPGP + " --format openpgp --user-id <release@example.org> --out "
+                + world.newPath("certificate"));
+    }
+
+    /** Changes the certificate where its primary key is. The token must take a revocation that was made offline. */
+    private static Outcome changeOpenPgp(World world, Dice dice) {
+        Key key = dice.pick("version", world.token.named(OPENPGP));
+        Client root = world.node.user(Account.ROOT);
+        Impossible.unless(
+                !key.state().isHidden()
+                        && root.direct()
+                                .named()
+                                .openPgpCertificate(root.session(), key.id())
+                                .isPresent(),
+                "the key has no certificate");
+        if (!key.has(Cka.CKA_LOCAL)) {
+            return world.honest.achieve("cert import " + world.newFile("revoked", Prepared.file("revoked.asc")));
+        }
+        String change = dice.chance("revokes", 40) ? "revoke --reason compromised " : "renew --expires 2y ";
+        return world.honest.run("openpgp " + change + OPENPGP + " --out " + world.newPath("certificate"));
+    }
+
+    static Outcome applyPolicy(World world, Rules policy) {
+        String text = Policies.next(policy, world.token);
+        Outcome outcome = world.honest.runWithAdvice("policy apply " + world.newFile("policy", text));
+        return world.truth.requireEffect(
+                outcome, () -> world.token.policy().equals(Optional.of(Rules.parse(text))), "policy apply");
+    }
+
+    private static Outcome applyFile(World world, Dice dice) {
+        return world.honest.run("apply " + world.newFile("declared", declaration(world, dice)));
+    }
+
+    /** A file for {@code apply}, with a key and a client. */
+    static String declaration(World world, Dice dice) {
+        String name = world.setup.name(dice);
+        KeyKind kind = world.setup.kindOf(name);
+        return """
+                {"ferrohsm-apply": 1, "tokens": {"acme": {
+                  "keys": {"%s": {"type": "%s", "usage": ["%s"]}},
+                  "clients": {"ci": {"owners": ["%s"], "allow": ["sign"], "keys": ["%1$s"]}}}}}
+                """.formatted(name, kind.spec(), kind.usage(), dice.word("owner", "dev", "ops"));
+    }
+
+    private static Outcome enroll(World world, Dice dice) {
+        Enrollment person = world.setup.enrollment(dice.pick("person", Prepared.PEOPLE));
+        return world.honest.run("approver enroll %s --group %s --account %s --public %s"
+                .formatted(
+                        person.name(),
+                        String.join(",", person.groups()),
+                        person.accounts().get(0).replace("uid:", ""),
+                        world.newFile("public", Prepared.file(person.name() + ".key.pub"))));
+    }
+
+    private static Outcome removeApprover(World world, Dice dice) {
+        int before = world.token.people().size();
+        Outcome outcome = world.honest.run("approver remove " + dice.pick("person", Prepared.PEOPLE)
+                + (dice.chance("all-keys", 50) ? " --person" : ""));
+        return world.truth.requireEffect(outcome, () -> world.token.people().size() < before, "approver remove");
+    }
+
+    private static Outcome addUser(World world, Dice dice) {
+        return administered(
+                world,
+                "pin",
+                world.honest.run("user add dev --request " + world.newFile("request", Prepared.file("dev.request"))
+                        + (dice.chance("replace", 30) ? " --replace" : "")));
+    }
+
+    static Outcome backUp(World world) {
+        Path file = world.newPath("backup");
+        Outcome outcome = administered(world, "backup", world.honest.achieve("backup create " + file));
+        if (outcome.isDone()) {
+            world.keys.backups.add(new KeyCheck.Backup(file, world.token));
+        }
+        return outcome;
+    }
+
+    /** Adds a seal and removes the oldest. Somebody takes the new one to the safe, at once or in a later step. */
+    private static Outcome replaceSeal(World world, Dice dice) {
+        String old = dice.pick(
+                "seal",
+                world.token.seals().stream()
+                        .map(seal -> seal.split(" ", -1)[0])
+                        .limit(1)
+                        .toList());
+        world.honest
+                .run("seal add " + world.newPath("seal").getFileName() + " --type file")
+                .required();
+        Outcome outcome = world.honest.achieve("seal remove " + old);
+        if (dice.chance("safe", 50)) {
+            world.keys.visitSafe();
+        }
+        return outcome;
+    }
+}

@@ -1,0 +1,110 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop.simulator;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.ferrohsm.core.admin.KeyUsage;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.crypto.object.KeyState;
+import org.ferrohsm.wire.Call;
+
+/** The honest applications. They create the keys that they miss, use them, and later need their old data again. */
+final class Workload {
+    private final World world;
+
+    /** Calls that open what an application has encrypted, wrapped or encapsulated. */
+    private final List<Pkcs11Calls> kept = new ArrayList<>();
+
+    Workload(World world) {
+        this.world = world;
+    }
+
+    /** Starts an application. It returns the first fault, if there is one. */
+    Outcome start(Dice dice) {
+        Outcome used = useAll(dice);
+        String name = world.setup.name(dice);
+        if (used.isFault() || !world.token.named(name).isEmpty()) {
+            return used;
+        }
+        return world.honest.once(Account.APPLICATION, generation(name));
+    }
+
+    /** The command by which an application makes its key. It knows no tags. */
+    String generation(String name) {
+        return "key generate --label " + name + " " + world.setup.kindOf(name);
+    }
+
+    /** Makes a session key and uses each stored key once, without votes for that use. It returns the first fault, if there is one. */
+    Outcome useAll(Dice dice) {
+        List<Supplier<Outcome>> uses = new ArrayList<>();
+        uses.add(() -> Outcome.of(() -> SessionKeys.dataKey(world.node.user(Account.APPLICATION))));
+        world.token
+                .keys()
+                .values()
+                .forEach(key ->
+                        uses.add(() -> Move.attempt(() -> prepare(key, dice).make())));
+        for (Supplier<Outcome> use : uses) {
+            Outcome outcome = use.get();
+            if (outcome.isFault()) {
+                world.truth.refused(use);
+                return outcome;
+            }
+        }
+        return Outcome.DONE;
+    }
+
+    /** Uses a key for what it was made for, with the votes that this needs. */
+    Outcome use(Key key, Dice dice) {
+        return world.honest.withVotes(prepare(key, dice)::make);
+    }
+
+    /** Protects data with a key, and keeps it for later. */
+    Outcome protect(Key key, Dice dice) {
+        Pkcs11Calls opening = prepare(key, dice);
+        Impossible.unless(opening.hasGenuineInput(), "the key protects no data");
+        kept.add(opening);
+        return Outcome.DONE;
+    }
+
+    /** What a protected key could open must still open, unless the policy or the key's state forbids it. */
+    void reopenAll() {
+        for (Pkcs11Calls opening : kept) {
+            Key key = world.token.keys().get(opening.key().id());
+            if (key != null
+                    && world.quorum.isProtected(key)
+                    && key.state() == KeyState.ACTIVE
+                    && usage(key).equals(usage(opening.key()))) {
+                Outcome outcome = world.honest.withVotes(opening::make);
+                if (outcome.kind() == Outcome.Kind.REFUSED
+                        && !outcome.text().startsWith(Fault.FUNCTION_REJECTED.name())) {
+                    world.fail(Check.PROGRESS, "a protected key no longer opens its data", outcome.text());
+                }
+            }
+        }
+    }
+
+    private Pkcs11Calls prepare(Key key, Dice dice) {
+        return prepare(key, Account.APPLICATION, dice);
+    }
+
+    /** The call for which a key was made, with a mechanism that suits it if a few tries find one. */
+    Pkcs11Calls prepare(Key key, Account account, Dice dice) {
+        String operation = dice.pick("use", usage(key)).toString();
+        Call call = Pkcs11Table.callsFor(operation).get(0);
+        Pkcs11Calls calls = new Pkcs11Calls(world, account, call, dice, Optional.of(key));
+        for (int i = 0; i < 3 && Pkcs11Table.of(call).purpose().source().isPresent() && !calls.hasGenuineInput(); i++) {
+            calls = new Pkcs11Calls(world, account, call, dice.part(i), Optional.of(key));
+        }
+        return calls;
+    }
+
+    private static List<KeyUsage> usage(Key key) {
+        return Stream.of(KeyUsage.values())
+                .filter(usage -> key.has(usage.attribute()))
+                .toList();
+    }
+}

@@ -1,0 +1,214 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop.simulator;
+
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/** Production with all that surrounds it, and the checks that watch it. */
+final class World implements AutoCloseable {
+    final Setup setup;
+    final Statistics statistics;
+    final Time time = new Time();
+    final BackupDisk place;
+    final Volume anchor;
+
+    /** All clients share it, since one thread makes all calls. */
+    final ByteBuffer buffer = ByteBuffer.allocate(1 << 22);
+
+    final Ballots ballots = new Ballots(this);
+    final QuorumCheck quorum = new QuorumCheck(this);
+    final KeyCheck keys = new KeyCheck(this);
+    final TruthCheck truth = new TruthCheck(this);
+    final ProgressCheck progress = new ProgressCheck(this);
+    final HonestPeople honest = new HonestPeople(this);
+    final Insiders insiders = new Insiders(this);
+    final Workload workload = new Workload(this);
+
+    /** The snapshots of production's store, from the oldest. */
+    final List<List<Database.Row>> snapshots = new ArrayList<>();
+
+    /** The sites that production had before a restore. Their stores still exist. */
+    final List<Site> replaced = new ArrayList<>();
+
+    /** The names of the moves so far. */
+    final List<String> played = new ArrayList<>();
+
+    /** Every key that the token has had. */
+    final Map<UUID, Key> everSeen = new LinkedHashMap<>();
+
+    /** Whether the place or the anchor has had a fault, so that it may not show what a store has lost. */
+    boolean hasLostEvidence;
+
+    Site site;
+
+    /** The node that the present step calls. */
+    Daemon node;
+
+    /** The token as it was when it could last be read. */
+    Inventory token = Inventory.EMPTY;
+
+    private final Path folder = Folders.temporary();
+    private final List<Step> steps = new ArrayList<>();
+    private final List<String> story = new ArrayList<>();
+    private final List<Outcome.Kind> outcomes = new ArrayList<>();
+    private final Map<String, Failure> failures = new LinkedHashMap<>();
+    private boolean isChangedOutside;
+    private boolean forgetsAtNextReading;
+    private int paths;
+    private Instant callBegan = time.trueTime();
+
+    World(Setup setup, Statistics statistics) {
+        this.setup = setup;
+        this.statistics = statistics;
+        place = new BackupDisk(folder.resolve("place"));
+        anchor = new Volume(folder.resolve("anchor"));
+        site = new Site(this, setup.isPostgres, setup.nodes);
+        node = site.first();
+    }
+
+    /** Makes one move, and lets a second pass. */
+    void take(Step step, Dice dice, Move move) {
+        steps.add(step);
+        story.add(steps.size() + ". " + step);
+        node = site.nodes.get(dice.below("node", 6) % site.nodes.size());
+        Outcome outcome = move.play(this, dice);
+        say("=> " + outcome);
+        if (!dice.unused().isEmpty()) {
+            say("the step has made no choice called " + dice.unused());
+        }
+        outcomes.add(outcome.kind());
+        statistics.count(move, outcome);
+        pass(Duration.ofSeconds(1));
+    }
+
+    /** Calls the product, and checks what has changed. */
+    Outcome act(Supplier<Outcome> call) {
+        callBegan = time.trueTime();
+        Outcome outcome = Outcome.from(call);
+        Outcome reading = observe(outcome);
+        if (!reading.isDone() && progress.isCalm()) {
+            fail(Check.PROGRESS, "a call leaves the token unreadable", reading.text());
+        }
+        return outcome;
+    }
+
+    /** Reads the token, and shows the checks what {@code cause} has changed. */
+    Outcome observe(Outcome cause) {
+        Inventory before = token;
+        Outcome reading = Outcome.of(() -> token = Inventory.read(node, before));
+        if (reading.isDone()) {
+            boolean isByCall = !isChangedOutside;
+            isChangedOutside = false;
+            everSeen.putAll(token.keys());
+            List<Ballots.Ballot> opened = ballots.notice(token.requests());
+            if (isByCall && progress.isCalm()) {
+                truth.requireNoRequest(cause, opened);
+                progress.requireEnoughPeople();
+            }
+            quorum.compare(before, token, isByCall);
+            keys.compare(before, token, isByCall, cause);
+            if (forgetsAtNextReading) {
+                keys.forget();
+                forgetsAtNextReading = false;
+            }
+        }
+        return reading;
+    }
+
+    /** Says that the store has changed without a call, as by a snapshot or by SQL. */
+    void changedOutside() {
+        isChangedOutside = true;
+        observe(Outcome.DONE);
+    }
+
+    /** Has the checks forget the past, because nothing that the product can read shows it any more. */
+    void forget() {
+        quorum.forget();
+        keys.forget();
+        ballots.forget();
+        insiders.forget();
+        forgetsAtNextReading = isChangedOutside;
+    }
+
+    /** Makes another site production. */
+    void moveTo(Site next) {
+        site.kill();
+        replaced.add(site);
+        site = next;
+        node = next.first();
+        snapshots.clear();
+        progress.beginAgain();
+        ballots.endAll();
+        insiders.forget();
+        next.start();
+        forgetsAtNextReading = true;
+        changedOutside();
+    }
+
+    void takeSnapshot() {
+        snapshots.add(site.database.snapshot());
+    }
+
+    /** Lets time pass, after which each node does its background work. */
+    void pass(Duration much) {
+        time.pass(much);
+        site.nodes.forEach(Daemon::step);
+    }
+
+    /** Waits until the place and the anchor should have every record. */
+    void awaitSenders() {
+        pass(Duration.ofSeconds(61));
+        pass(Duration.ofSeconds(61));
+    }
+
+    /** When the last call began. It may have waited for a place since. */
+    Instant callBegan() {
+        return callBegan;
+    }
+
+    Path anchorFile() {
+        return anchor.folder.resolve("checkpoints");
+    }
+
+    Path newPath(String name) {
+        return folder.resolve(name + "-" + ++paths);
+    }
+
+    Path newFile(String name, String text) {
+        return Folders.write(newPath(name), text);
+    }
+
+    /** Adds a sentence to the story of the present step. */
+    void say(String sentence) {
+        story.add("     " + sentence.replace(folder + "/", "").strip().replace('\n', ' '));
+    }
+
+    /** Records a broken promise. The run goes on, so that a known failure hides no other. */
+    void fail(Check check, String symptom, String detail) {
+        Failure failure = new Failure(check + ": " + symptom, detail, List.copyOf(steps), Set.copyOf(played));
+        if (failures.putIfAbsent(failure.symptom(), failure) == null) {
+            say("FAILURE " + failure.symptom() + " (" + detail.strip() + ")");
+        }
+    }
+
+    Run result() {
+        return new Run(List.copyOf(outcomes), List.copyOf(failures.values()), String.join("\n", story));
+    }
+
+    @Override
+    public void close() {
+        site.close();
+        replaced.forEach(Site::close);
+        Folders.delete(folder);
+    }
+}
