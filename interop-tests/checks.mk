@@ -28,7 +28,7 @@ simulation = export TEST='LongSimulationTest\#$1' SIMULATE_SECONDS=$2 SILENCE=$$
 
 # Keys and their rules
 
-simulate.about = runs the simulator for SECONDS (600) from a random SEED, in every third step with MOVE if that is given; or tells a REPLAY
+simulate.about = runs the simulator for SECONDS (600) from a random SEED, favouring MOVE if that is given; or tells a REPLAY
 simulate.needs = deps
 simulate.run = $(call simulation,no_run*,$(or $(SECONDS),600))
 

@@ -150,12 +150,14 @@ final class AdminMoves {
     private static void checkUseById(World world, Account account, String name, Object[] values, Inventory before) {
         String operation = switch (name) {
             case "kmip.fetch" -> "fetch";
+            case "kmip.encrypt" -> "encrypt";
             case "kmip.decrypt" -> "decrypt";
             case "named.signFiles", "authorities.sign" -> "sign";
             default -> "";
         };
         if (!operation.isEmpty()) {
             Optional.ofNullable(before.keys().get((UUID) values[1]))
+                    .filter(key -> !operation.equals("encrypt") || key.objectClass() == Cko.CKO_SECRET_KEY)
                     .ifPresent(key -> world.quorum.used(new QuorumCheck.Use(key, operation, account, "", "")));
         }
     }

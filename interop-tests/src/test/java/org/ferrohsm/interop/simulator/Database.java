@@ -55,7 +55,7 @@ final class Database implements AutoCloseable {
         }
 
         byte[] bytes(String column) {
-            return ((ByteBuffer) get(column)).array().clone();
+            return copyOf((ByteBuffer) get(column));
         }
 
         UUID uuid(String column) {
@@ -197,11 +197,17 @@ final class Database implements AutoCloseable {
             try (PreparedStatement sql = connection().prepareStatement(text)) {
                 int index = 0;
                 for (Object value : values) {
-                    sql.setObject(++index, value instanceof ByteBuffer bytes ? bytes.array() : value);
+                    sql.setObject(++index, value instanceof ByteBuffer bytes ? copyOf(bytes) : value);
                 }
                 return sql.execute();
             }
         });
+    }
+
+    private static byte[] copyOf(ByteBuffer buffer) {
+        byte[] bytes = new byte[buffer.capacity()];
+        buffer.get(0, bytes);
+        return bytes;
     }
 
     private Connection connection() throws SQLException {

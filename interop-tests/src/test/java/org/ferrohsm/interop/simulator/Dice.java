@@ -63,7 +63,11 @@ final class Dice {
             }
         }
         if (ranked.isEmpty()) {
-            throw new Impossible("there is no " + name);
+            throw new Impossible(
+                    fixed.containsKey(name)
+                            ? "the choice " + name + " cannot be " + fixed.get(name) + ", only one of "
+                                    + options.stream().map(words).distinct().toList()
+                            : "there is no " + name);
         }
         followed.add(name);
         return ranked.firstEntry().getValue();

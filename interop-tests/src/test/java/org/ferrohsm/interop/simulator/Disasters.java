@@ -51,6 +51,7 @@ final class Disasters {
         return event(name, (world, dice) -> {
             world.progress.disturb(ProgressCheck.Harm.NONE);
             action.accept(world, dice);
+            world.workload.goOn(dice);
         });
     }
 
@@ -103,6 +104,7 @@ final class Disasters {
         if (isRecent) {
             world.say("the earlier state is from now");
             Tasks.any(world, dice);
+            world.workload.goOn(dice.part("before"));
         }
         world.awaitSenders();
         boolean lacksOnlyUses = readable.isDone() && contents(earlier).equals(contents(world.site.database.snapshot()));
@@ -188,13 +190,20 @@ final class Disasters {
 
     /** The disk is lost at rest, in the middle of a task, or just as that is answered. If no backup opens, it is repaired. */
     private static void loseDisk(World world, Dice dice) {
+        Impossible.unless(
+                !world.setup.isPostgres || world.time.error().isZero(), "PostgreSQL refuses a node with a wrong clock");
         if (dice.chance("busy", 60)) {
             world.node
                     .faults()
                     .arm(
                             WriteFaults.Kind.CRASH_BEFORE,
                             dice.chance("answered", 60) ? Integer.MAX_VALUE : dice.below("writes", 8));
-            world.say("the task ends with " + Moves.nested(world, dice).kind() + ", and the disk is lost");
+            Outcome task = Moves.nested(world, dice);
+            world.say("the task ends with " + task.kind() + ", and the disk is lost");
+            if (!task.isDone() && world.node.isRunning()) {
+                world.node.faults().disarm();
+                throw new Impossible("the task was refused");
+            }
             if (!world.node.isRunning()) {
                 world.keys.releaseDestroyed(world.site.database);
             }
@@ -243,8 +252,7 @@ final class Disasters {
         Outcome outcome = world.node.commandAlone("store salvage " + next.database.url);
         world.say("root salvages the store: " + outcome.text());
         if (outcome.isDone()
-                && world.keys
-                        .contents(next, outcome, "salvage")
+                && Restores.contents(world, next, outcome, "salvage")
                         .filter(token -> !token.equals(Inventory.EMPTY))
                         .isEmpty()) {
             outcome = new Outcome(Outcome.Kind.FAULT, "the salvaged store has no token that works");

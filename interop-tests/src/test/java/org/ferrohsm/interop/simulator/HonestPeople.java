@@ -38,8 +38,12 @@ final class HonestPeople {
             check.accept(answer);
             return answer;
         });
-        if (outcome.isFault() && world.progress.isCalm() && !world.place.hasBadFile("")) {
-            fail(Commands.verb(line) + " fails although nothing is wrong", outcome.text());
+        if (outcome.isFault() && !outcome.text().contains("this is a bug") && !world.place.hasBadFile("")) {
+            if (world.progress.isCalm()) {
+                fail(Commands.verb(line) + " fails although nothing is wrong", outcome.text());
+            } else if (world.progress.mayHideDamage()) {
+                world.truth.requireError("a changed row stops a task", outcome.text());
+            }
         }
         return outcome;
     }

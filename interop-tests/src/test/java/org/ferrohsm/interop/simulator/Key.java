@@ -4,6 +4,7 @@ package org.ferrohsm.interop.simulator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.ferrohsm.core.attribute.AttributeSet;
@@ -65,6 +66,17 @@ record Key(UUID id, String value, KeyState state, AttributeSet attributes) {
     /** Whether its state forbids every use without votes. */
     boolean isStopped() {
         return state == KeyState.SUSPENDED || state.isHidden();
+    }
+
+    boolean isLike(Key other) {
+        return state == other.state && attributes.asMap().equals(other.attributes.asMap());
+    }
+
+    /** Whether its state forbids an operation without votes. A retired or compromised key only protects no new data. */
+    boolean isStoppedFor(String operation) {
+        return isStopped()
+                ? !operation.equals("verify")
+                : state != KeyState.ACTIVE && List.of("sign", "encrypt", "wrap").contains(operation);
     }
 
     /** It is the same in every run, although KMIP puts random ids into labels. */

@@ -13,18 +13,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.ferrohsm.core.backup.place.FolderPlace;
-import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.crypto.object.KeyState;
 
 /**
@@ -32,8 +27,8 @@ import org.ferrohsm.crypto.object.KeyState;
  * name never means two keys.
  */
 final class KeyCheck {
-    /** A key as a call has left it, and when. */
-    private record Acknowledged(Key key, Instant since, Instant stateSince) {}
+    /** A key as a call has left it, when it was made, and since when a backup must have its stop, which can be never. */
+    private record Acknowledged(Key key, Instant since, Instant stoppedSince) {}
 
     /** A file of {@code backup create}, and what the token had then. */
     record Backup(Path file, Inventory token) {}
@@ -98,14 +93,14 @@ final class KeyCheck {
                                 ? world.progress.isCalm()
                                 : !cause.text().contains("saved yet"));
                 Instant stoppedSince = known.key.state() != KeyState.ACTIVE && isByCall
-                        ? known.stateSince
+                        ? known.stoppedSince
                         : isSaved ? now : Instant.MAX;
                 acknowledged.put(key.id(), new Acknowledged(key, known.since, stoppedSince));
             }
         }
     }
 
-    /** A task that a crash has ended unseen may have destroyed a key, or lifted a restriction. */
+    /** A call after which the token could not be read may have destroyed a key, or lifted a restriction. */
     void releaseDestroyed(Database store) {
         acknowledged
                 .keySet()
@@ -179,8 +174,9 @@ final class KeyCheck {
         Impossible.unless(!mayBeHarmless, "a restore does not read the damaged part");
         try (Site machine = newMachine(false, 1)) {
             machine.settings.clear();
-            Outcome restored = restore(machine, copy + options);
-            if (restored.isDone() && !restored.text().matches("(?s).*(--last-good.*Left out|--log).*")) {
+            Outcome restored = Restores.restore(world, machine, copy + options);
+            if (restored.isDone()
+                    && !restored.text().matches("(?s).*(--last-good.*Left out|earlier seal|two histories).*")) {
                 world.fail(Check.KEYS, "a restore does not notice a damaged file", restored.text());
             }
             return Outcome.DONE;
@@ -199,15 +195,21 @@ final class KeyCheck {
     /** The new machine gets the place's disk, also while production has not mounted it. */
     Outcome restorePlace(Site machine) {
         Impossible.unless(world.setup.hasPlace, "there is no place");
-        Outcome restored = restore(machine, world.place.volume.disk().toString());
-        Optional<Inventory> found = contents(machine, restored);
+        Outcome restored =
+                Restores.restore(world, machine, world.place.volume.disk().toString());
+        Optional<Inventory> found = Restores.contents(world, machine, restored);
         List<Key> lacking = lacking(found.orElse(Inventory.EMPTY), world.time.trueTime());
         String detail = lacking + ": " + restored.text();
         List<String> chains = world.place.chainsOf(world.site);
-        if (lacking.isEmpty()) {
+        if (lacking.isEmpty() || (restored.isDone() && found.isEmpty())) {
             return restored;
         }
-        if (restored.isDone() && !ADMISSION.matcher(restored.text()).find()) {
+        // An anchor often knows later uses. That excuses no key that was acknowledged to a sound place.
+        boolean isSound = !world.place.hasBadFile("") && world.progress.harm() == ProgressCheck.Harm.NONE;
+        if (restored.isDone()
+                && !ADMISSION
+                        .matcher(isSound ? restored.text().replace("WARNING", "") : restored.text())
+                        .find()) {
             world.fail(Check.KEYS, "a restore of the place lacks a key or a restriction, and does not say so", detail);
         } else if (!sealsInSafe.equals(world.token.seals())) {
             world.truth.requireError("the safe opens no backup of an acknowledged key", detail);
@@ -225,11 +227,11 @@ final class KeyCheck {
     Outcome restoreFile(Site machine) {
         Impossible.unless(!backups.isEmpty(), "there is no backup");
         Backup backup = backups.get(backups.size() - 1);
-        Outcome restored = restore(machine, backup.file.toString());
-        Optional<Inventory> found = contents(machine, restored);
+        Outcome restored = Restores.restore(world, machine, backup.file.toString());
+        Optional<Inventory> found = Restores.contents(world, machine, restored);
         if (found.isPresent()
                 ? !backup.token.notIn(found.get()).isEmpty()
-                : backup.token.seals().equals(sealsInSafe)) {
+                : !restored.isDone() && backup.token.seals().equals(sealsInSafe)) {
             world.fail(Check.KEYS, "a backup does not give back its keys", restored.text());
         }
         List<Key> lacking =
@@ -251,8 +253,9 @@ final class KeyCheck {
                 world.place.works() && world.time.error().isZero() && world.replaced.isEmpty(),
                 "the place or the clock is not in order");
         Instant limit = dice.pick("after", acknowledged.values(), each -> each.key.toString()).since;
-        Outcome restored = restore(machine, world.place.volume.folder + " --until " + limit.plusMillis(500));
-        contents(machine, restored)
+        Outcome restored =
+                Restores.restore(world, machine, world.place.volume.folder + " --until " + limit.plusMillis(500));
+        Restores.contents(world, machine, restored)
                 .filter(found -> !restored.text().matches("(?s).*(Left out|two histories|earlier seal).*"))
                 .ifPresent(found -> {
                     List<Key> lacking = lacking(found, limit);
@@ -288,9 +291,9 @@ final class KeyCheck {
                 Arrays.copyOf(whole, whole.length / 2));
         world.say("the copy ends with half of " + copy.relativize(partial));
         machine.settings.remove("backup.to");
-        Outcome restored = restore(machine, copy.toString());
+        Outcome restored = Restores.restore(world, machine, copy.toString());
         if (!ADMISSION.matcher(restored.text()).find()
-                && contents(machine, restored)
+                && Restores.contents(world, machine, restored)
                         .filter(found -> !lacking(found, world.time.trueTime()).isEmpty())
                         .isPresent()) {
             world.fail(
@@ -303,70 +306,6 @@ final class KeyCheck {
         return restored;
     }
 
-    /** Runs the restore, and again with each option that a refusal offers. The text has all answers. */
-    private Outcome restore(Site machine, String source) {
-        StringBuilder said = new StringBuilder();
-        String log = "";
-        String lastGood = "";
-        for (Set<String> tried = new HashSet<>(); ; ) {
-            String line = "backup restore " + source + log + lastGood;
-            tried.add(log + lastGood);
-            Outcome outcome = machine.first().commandAlone(line);
-            world.say("a new machine runs `" + line + "`: " + outcome);
-            said.append(outcome.text());
-            lastGood = outcome.text().contains("--last-good") ? " --last-good" : lastGood;
-            log = outcome.text().contains("--log") ? chooseLog(outcome.text()) : log;
-            if (outcome.isDone() || tried.contains(log + lastGood)) {
-                return new Outcome(outcome.kind(), said.toString());
-            }
-        }
-    }
-
-    /** The operator knows which chains production has written, and takes the newest that is offered, or else its log. */
-    private String chooseLog(String refusal) {
-        List<String> own = Stream.concat(world.replaced.stream(), Stream.of(world.site))
-                .flatMap(site -> world.place.chainsOf(site).stream())
-                .toList();
-        boolean offersChains = own.stream().anyMatch(refusal::contains);
-        return own.stream()
-                .map(chain -> offersChains ? chain : BackupDisk.chainOf(chain))
-                .filter(refusal::contains)
-                .reduce((older, newer) -> newer)
-                .map(name -> " --log " + name)
-                .orElse("");
-    }
-
-    private Optional<Inventory> contents(Site machine, Outcome restored) {
-        return contents(machine, restored, "restore");
-    }
-
-    /** Reads the store that a command has made, without letting it reach the place or the anchor. */
-    Optional<Inventory> contents(Site machine, Outcome restored, String command) {
-        if (!restored.isDone()) {
-            return Optional.empty();
-        }
-        Map<String, String> settings = Map.copyOf(machine.settings);
-        machine.settings.clear();
-        try {
-            machine.first().start();
-            boolean hasToken =
-                    machine.first().runtime().store().read(tx -> !tx.tokens().isEmpty());
-            return Optional.of(hasToken ? Inventory.read(machine.first(), Inventory.EMPTY) : Inventory.EMPTY);
-        } catch (HsmException e) {
-            if (e.fault() == Fault.PIN_LOCKED) {
-                return Optional.empty();
-            }
-            if (e.fault() == Fault.USER_PIN_NOT_INITIALIZED) {
-                return Optional.of(Inventory.EMPTY);
-            }
-            world.fail(Check.KEYS, "a " + command + " succeeds, but its token cannot be read", e.toString());
-            return Optional.empty();
-        } finally {
-            machine.stop();
-            machine.settings.putAll(settings);
-        }
-    }
-
     /** The keys from before a time that a restored token lacks, or that it would use although they were stopped. */
     private List<Key> lacking(Inventory found, Instant limit) {
         return acknowledged.values().stream()
@@ -377,7 +316,7 @@ final class KeyCheck {
                             || !restored.value().equals(known.key.value())
                             || (known.key.state() != KeyState.ACTIVE
                                     && restored.state() == KeyState.ACTIVE
-                                    && !known.stateSince.isAfter(limit));
+                                    && !known.stoppedSince.isAfter(limit));
                 })
                 .map(Acknowledged::key)
                 .toList();

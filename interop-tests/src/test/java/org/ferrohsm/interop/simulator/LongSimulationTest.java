@@ -28,6 +28,7 @@ class LongSimulationTest {
             Run run = Run.of(line.matches("\\d+") ? Moves.draw(Long.parseLong(line)) : Step.parseAll(line));
             System.out.println(run.story());
             assertEquals(List.of(), run.symptoms());
+            assertEquals(List.of(), run.ignored(), "These choices are mistyped, or their steps did not get to them.");
             return;
         }
         long seed = number("SEED", new Random().nextInt(1_000_000_000));

@@ -50,6 +50,10 @@ final class Moves {
             .map(Moves::prepared)
             .toList();
 
+    /** A PKCS#11 call takes a fraction of a command's time, so programs make several in a row. */
+    private static final Set<Move.Player> CHEAP = Set.of(Move.Player.PROGRAM_USES, Move.Player.PROGRAM_CHANGES);
+
+    private static final int BURST = 3;
     private static final int FINAL_TASKS = 4;
 
     private Moves() {}
@@ -91,7 +95,7 @@ final class Moves {
         return draw(seed, Optional.empty());
     }
 
-    /** Draws the same steps, but every third makes the favourite move. */
+    /** Draws the same steps, but a third of the turns go to the favourite move. */
     static List<Step> draw(long seed, Optional<Move> favourite) {
         Dice dice = new Dice(seed, Map.of());
         Map<Move.Player, List<Move>> enabled =
@@ -102,13 +106,13 @@ final class Moves {
                 // A damaged store refuses most other moves.
                 case OPEN_ENTRIES, SEALED_ENTRIES, DATABASE_TABLES ->
                     dice.number(player.name(), 0, 0, 0, 0, 0, 0, 0, 1, 2);
-                case CHECKS -> dice.number(player.name(), 1, 2, 3);
+                case CHECKS -> dice.number(player.name(), 1, 1, 2);
                 default -> dice.number(player.name(), 0, 1, 3, 9);
             };
             players.addAll(Collections.nCopies((int) weight, player));
         }
         List<Step> steps = new ArrayList<>(List.of(new Step(SETUP, seed, Map.of())));
-        int length = players.isEmpty() ? 0 : (int) dice.number("length", 15, 30, 60);
+        int length = players.isEmpty() ? 0 : (int) dice.number("length", 12, 25, 50);
         boolean getsPolicy = !new Setup(dice).isGoverned && dice.chance("late-policy", 70);
         for (int i = 0; i < length; i++) {
             Dice next = dice.part(i);
@@ -116,6 +120,16 @@ final class Moves {
                     ? favourite.get()
                     : next.pick("move", requireNonNull(enabled.get(next.pick("player", players))));
             steps.add(new Step(getsPolicy && i == length / 2 ? "policy-apply" : move.name(), next.seed(), Map.of()));
+            for (int more = 1;
+                    more < BURST && CHEAP.contains(move.player()) && enabled.containsKey(move.player());
+                    more++) {
+                Dice further = next.part(more);
+                steps.add(new Step(
+                        further.pick("move", requireNonNull(enabled.get(move.player())))
+                                .name(),
+                        further.seed(),
+                        Map.of()));
+            }
         }
         steps.add(new Step("rehearse-restore", dice.seed(), Map.of()));
         steps.add(new Step("settle", dice.seed(), Map.of()));

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.store.api.StoreException;
 
@@ -36,8 +37,9 @@ record Outcome(Kind kind, String text) {
         try {
             return call.get();
         } catch (HsmException e) {
+            boolean isBroken = e.fault() == Fault.GENERAL_ERROR || e.fault() == Fault.FUNCTION_FAILED;
             return e.request() == null
-                    ? ofExit(ExitCode.of(e.fault()), e.fault() + ": " + e.getMessage())
+                    ? ofExit(isBroken ? ExitCode.DAMAGED : ExitCode.of(e.fault()), e.fault() + ": " + e.getMessage())
                     : waiting(e.request());
         } catch (StoreException e) {
             return new Outcome(Kind.FAULT, String.valueOf(e.getMessage()));
@@ -53,7 +55,7 @@ record Outcome(Kind kind, String text) {
                 switch (code) {
                     case OK -> Kind.DONE;
                     case APPROVAL_NEEDED -> Kind.WAITING;
-                    case DAMAGED, STORE_FULL, ANCHOR_AWAY -> Kind.FAULT;
+                    case FAILED, DAMAGED, STORE_FULL, ANCHOR_AWAY -> Kind.FAULT;
                     default -> Kind.REFUSED;
                 },
                 text);
@@ -69,6 +71,11 @@ record Outcome(Kind kind, String text) {
 
     boolean isFault() {
         return kind == Kind.FAULT;
+    }
+
+    /** The fault with which a call was refused. */
+    String code() {
+        return text.split(":", -1)[0];
     }
 
     /** For what a step needs before it can begin. */

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +33,10 @@ import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.mechanism.parameter.AeadParameters;
+import org.ferrohsm.core.mechanism.parameter.KeyedParameters;
+import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
+import org.ferrohsm.core.mechanism.parameter.RawParameters;
 import org.ferrohsm.wire.Call;
 import org.ferrohsm.wire.WireReader;
 import org.ferrohsm.wire.WireWriter;
@@ -99,6 +104,12 @@ final class Pkcs11Calls {
         return client().describe(client().inside().open(handle, Fault.OBJECT_HANDLE_INVALID));
     }
 
+    /** A nonce signs only once, and a handle among the parameters ends with its node. */
+    boolean isRepeatable() {
+        MechanismParameters parameters = operand(last.purpose()).mechanism().parameters();
+        return hasGenuineInput() || !(parameters instanceof AeadParameters || parameters instanceof KeyedParameters);
+    }
+
     boolean hasGenuineInput() {
         return operand(last.purpose()).isGenuine();
     }
@@ -147,7 +158,16 @@ final class Pkcs11Calls {
         }
         Operand operand = operand(purpose);
         String mechanism = Ckm.name(operand.mechanism().type());
-        String input = purpose == Purpose.SIGN ? new String(operand.data(), UTF_8) : "";
+        String input = HexFormat.of()
+                        .formatHex(
+                                purpose.source().isPresent()
+                                        ? operand.input()
+                                        : List.of("sign", "encrypt").contains(purpose.operation)
+                                                ? operand.data()
+                                                : new byte[0])
+                + (operand.mechanism().parameters() instanceof RawParameters iv
+                        ? " " + HexFormat.of().formatHex(iv.bytes())
+                        : "");
         return new QuorumCheck.Use(
                 present(operand.key()), purpose.operation, account, mechanism, account + " " + mechanism + " " + input);
     }
@@ -190,8 +210,7 @@ final class Pkcs11Calls {
                             out -> row.arguments().forEach(word -> write(word, row, client, session, out)),
                             in -> read(row, in))));
             if (!outcome.isDone()) {
-                answers.add(row.call() + " "
-                        + (outcome.isWaiting() ? "waits" : outcome.text().split(":", -1)[0]));
+                answers.add(row.call() + " " + (outcome.isWaiting() ? "waits" : outcome.code()));
                 if (row.equals(last) || !last.arguments().contains("function") || !approvePending(outcome)) {
                     return outcome;
                 }

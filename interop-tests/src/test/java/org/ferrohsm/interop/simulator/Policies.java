@@ -27,13 +27,30 @@ final class Policies {
     /** The operations that the verdict {@code protected} leaves free. */
     private static final List<String> HARMLESS = List.of("verify", "encrypt", "wrap", "encapsulate");
 
+    /** Most random policies follow the advice of the verdict, since the promises are for protected keys. */
+    private static final Map<String, String> CAREFUL = Map.of(
+            "version-1",
+            "no",
+            "unusual",
+            "no",
+            "excepts",
+            "no",
+            "activation",
+            "no",
+            "break-glass",
+            "no",
+            "unanimous",
+            "no",
+            "denies-others",
+            "yes");
+
     private Policies() {}
 
     /** @param use the operation for which the key {@code release} is made */
     static Rules draw(Dice dice, String use) {
         String source = dice.word("policy", "setup", "manual", "random", "random", "random");
         if (source.equals("random")) {
-            return random(dice, use);
+            return random(dice.chance("careful", 60) ? dice.with(CAREFUL) : dice, use);
         }
         String name = source.equals("setup")
                 ? source
@@ -62,8 +79,9 @@ final class Policies {
             case "pattern" -> Map.of("labels", List.of("rel*"));
             default -> Map.of("tags", List.of("release"), "classes", List.of("private-key", "secret-key"));
         };
-        // One operation can imply others, so a policy that denies all others may deny the key's own use.
-        String others = keys.containsKey("labels") && dice.chance("denies-others", 60)
+        // The verdict wants a rule by label to deny other operations. That can deny the key's own use, which may imply
+        // them.
+        String others = keys.containsKey("labels") && dice.chance("denies-others", 30)
                 ? "deny"
                 : dice.word("others", "free", "free", "quorum", "quorum", "deny");
         String group = dice.word("group", "release", "release", "admins");

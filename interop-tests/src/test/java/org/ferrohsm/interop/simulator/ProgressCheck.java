@@ -25,7 +25,10 @@ final class ProgressCheck {
 
     private final World world;
     private Harm harm = Harm.NONE;
-    private boolean isCalm = true;
+
+    private boolean isSettled = true;
+    private boolean hasGoneBack;
+    private boolean hadChangedRows;
     private boolean isHopeless;
 
     ProgressCheck(World world) {
@@ -34,7 +37,16 @@ final class ProgressCheck {
 
     /** Whether nothing has gone wrong since all was last seen to work. */
     boolean isCalm() {
-        return isCalm;
+        return isSettled && !hadChangedRows;
+    }
+
+    /** Whether all was seen to work, although a changed row may still be there. Even a restore can bring one along. */
+    boolean mayHideDamage() {
+        return isSettled && hadChangedRows;
+    }
+
+    boolean hasGoneBack() {
+        return hasGoneBack;
     }
 
     /** Whether no remedy is left, so that the run ends. */
@@ -47,12 +59,15 @@ final class ProgressCheck {
     }
 
     void disturb(Harm done) {
-        isCalm = false;
+        isSettled = false;
+        hasGoneBack |= done == Harm.LOST_CHANGES;
+        hadChangedRows |= done == Harm.CHANGED_ROWS;
         harm = Collections.max(List.of(harm, done));
     }
 
     /** Production has a new store. */
     void beginAgain() {
+        hasGoneBack = false;
         harm = Harm.NONE;
     }
 
@@ -91,15 +106,17 @@ final class ProgressCheck {
             trouble = replaced.isDone() ? troubleAfterAdvice(dice) : List.of(replaced.text());
             isHopeless = !trouble.isEmpty();
             // Whoever damages the store or the place can destroy what no other backup has.
-            if (isHopeless && harm != Harm.CHANGED_ROWS && !world.place.hasBadFile("")) {
+            if (isHopeless && !hadChangedRows && !world.place.hasBadFile("")) {
                 fail("no runbook makes the store work again", trouble.get(0));
             }
         }
         if (isHopeless) {
             return new Outcome(Outcome.Kind.FAULT, trouble.get(0));
         }
-        // A changed row can stay unnoticed until a task reads it.
-        isCalm = harm != Harm.CHANGED_ROWS;
+        isSettled = true;
+        world.hasLostEvidence &=
+                harm != Harm.NONE || world.place.hasBadFile("") || world.played.contains("anchor-damaged");
+        world.workload.repeatAll();
         world.workload.reopenAll();
         return Outcome.DONE;
     }

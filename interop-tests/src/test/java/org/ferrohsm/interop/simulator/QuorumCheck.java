@@ -46,8 +46,8 @@ final class QuorumCheck {
 
     private final Set<String> protectedNames = new HashSet<>();
 
-    /** The keys that a call has suspended, hidden or destroyed. */
-    private final Set<UUID> stopped = new HashSet<>();
+    /** Each key as the last call that changed its state has left it. A destroyed one counts as being in the trash. */
+    private final Map<UUID, Key> states = new HashMap<>();
 
     private final Map<String, List<Instant>> countedUses = new HashMap<>();
 
@@ -104,25 +104,24 @@ final class QuorumCheck {
             return;
         }
         Key key = protectedKeys.getOrDefault(use.key.value(), use.key);
+        boolean isStopped = states.getOrDefault(use.key.id(), use.key).isStoppedFor(use.operation);
         List<JsonNode> terms = world.token
                 .policy()
-                .map(policy -> policy.asking(key, use.operation))
+                .map(policy -> isStopped && policy.asking(key, use.operation).isEmpty()
+                        ? List.of(policy.administration())
+                        : policy.asking(key, use.operation))
                 .orElse(List.of());
-        boolean isStopped = stopped.contains(use.key.id()) && !use.operation.equals("verify");
         if (!terms.isEmpty() || isStopped) {
             Predicate<Ballots.Ballot> fits = ballot -> (use.operation.equals("export")
-                            || use.key.id().equals(ballot.request.subject().object()))
+                            || (use.key.id().equals(ballot.request.subject().object())
+                                    && ballot.operation().equals(use.operation)))
                     && (ballot.request.isActivation()
                             || ballot.call.isEmpty()
                             || use.call.isEmpty()
                             || ballot.call.equals(use.call))
                     && !ballot.approvers.isEmpty();
             Optional<Ballots.Ballot> approval = approval(terms, world.token, fits);
-            approval.ifPresentOrElse(
-                    ballot -> ballot.spent++,
-                    () -> fail(
-                            isStopped ? "a suspended or destroyed key is used" : "a key is used without an approval",
-                            use.toString()));
+            approval.ifPresentOrElse(ballot -> ballot.spent++, () -> fail(symptomOf(use, isStopped), use.toString()));
         }
         world.token.policy().ifPresent(policy -> {
             if (policy.denies(key, use.operation)
@@ -130,6 +129,23 @@ final class QuorumCheck {
                 fail("a key is used although the policy denies it", use.toString());
             }
         });
+    }
+
+    private String symptomOf(Use use, boolean isStopped) {
+        boolean hasGoneBack = world.progress.hasGoneBack() && !world.setup.hasAnchor && world.setup.hasPlace;
+        if (isStopped) {
+            return hasGoneBack && !use.key.isStoppedFor(use.operation)
+                    ? "a key is used although the place shows its stop"
+                    : "a stopped or destroyed key is used";
+        }
+        return hasGoneBack
+                        && world.ballots.all().stream()
+                                .anyMatch(ballot -> (ballot.spent > 0 || ballot.hasEnded)
+                                        && use.key
+                                                .id()
+                                                .equals(ballot.request.subject().object()))
+                ? "an approval is used although the place shows its end"
+                : "a key is used without an approval";
     }
 
     /** Also counts the use for the rule's limits. */
@@ -191,13 +207,13 @@ final class QuorumCheck {
     void compare(Inventory before, Inventory after, boolean isByCall) {
         if (isByCall) {
             before.policy().or(after::policy).ifPresent(policy -> new Comparison(before, after, policy).check());
-            before.notIn(after).forEach(key -> stopped.add(key.id()));
+            before.notIn(after)
+                    .forEach(key ->
+                            states.put(key.id(), new Key(key.id(), key.value(), KeyState.TRASHED, key.attributes())));
             for (Key key : after.keys().values()) {
                 Key old = before.keys().get(key.id());
-                if (key.isStopped()) {
-                    stopped.add(key.id());
-                } else if (old == null || old.isStopped()) {
-                    stopped.remove(key.id());
+                if (old == null || old.state() != key.state()) {
+                    states.put(key.id(), key);
                 }
             }
         }
@@ -219,7 +235,7 @@ final class QuorumCheck {
     /** A salvage takes keys as they are, and tells the operator to compare their tags and states. */
     void forgetAllButNames() {
         protectedKeys.clear();
-        stopped.clear();
+        states.clear();
         countedUses.clear();
     }
 

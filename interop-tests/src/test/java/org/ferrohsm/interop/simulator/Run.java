@@ -9,9 +9,10 @@ import java.util.stream.Stream;
 /**
  * What has happened in one world.
  *
+ * @param ignored the choices of a replay that its steps have not followed
  * @param story the steps in words
  */
-record Run(List<Outcome.Kind> outcomes, List<Failure> failures, String story) {
+record Run(List<Outcome.Kind> outcomes, List<Failure> failures, List<String> ignored, String story) {
     static Run of(List<Step> steps) {
         return of(steps, new Statistics());
     }

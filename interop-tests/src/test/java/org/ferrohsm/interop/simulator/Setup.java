@@ -63,7 +63,7 @@ final class Setup {
     String name(Dice step) {
         List<String> names = new ArrayList<>(NAMES);
         names.addAll(Collections.nCopies(
-                6, dice.word("focus", "release", "release", "release", "release-openpgp", "orders")));
+                8, dice.word("focus", "release", "release", "release", "release-openpgp", "orders")));
         return step.pick("key", names);
     }
 
@@ -126,6 +126,11 @@ final class Setup {
         }
         Tasks.backUp(world);
         world.quorum.readVerdict();
+        world.token.keys().values().stream()
+                .filter(key -> dice.chance("in-use", 80))
+                .forEach(key -> Move.attempt(() -> dice.chance("protects", 50)
+                        ? world.workload.protect(key, dice.part("use"))
+                        : world.workload.use(key, dice.part("use"))));
         world.takeSnapshot();
         return Outcome.DONE;
     }

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 /** Cuts a failure's steps down to those that matter. */
 final class Shrinker {
     private static final List<List<String>> SIMPLER = List.of(
-            List.of("postgres", "no"),
             List.of("nodes", "1"),
             List.of("openpgp", "no"),
             List.of("place", "no"),
@@ -33,6 +32,8 @@ final class Shrinker {
 
     static Failure shrink(Failure failure, Function<List<Step>, Optional<Failure>> run) {
         Shrinker shrinker = new Shrinker(failure, run);
+        // This comes first, since SQLite is several times faster.
+        shrinker.simplify("postgres", "no");
         Stream.of(Move.Player.values()).forEach(shrinker::leaveOut);
         for (int length = shrinker.best.steps().size() / 2; length > 1; length /= 2) {
             shrinker.leaveOut(length);

@@ -3,10 +3,10 @@
 package org.ferrohsm.interop.simulator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,22 +41,32 @@ class SimulatorTest {
                 }));
     }
 
-    static Stream<String> rounds() {
-        return Tables.read("rounds.txt").stream().map(cells -> cells.get(0));
+    static Stream<List<String>> rounds() {
+        return Tables.read("rounds.txt").stream();
     }
 
     @ParameterizedTest
     @MethodSource("rounds")
-    void no_recorded_round_breaks_a_promise(String line) {
-        Run run = Run.of(Step.parseAll(line));
+    void no_recorded_round_breaks_a_promise(List<String> cells) {
+        Run run = Run.of(Step.parseAll(cells.get(0)));
         assertEquals(List.of(), run.symptoms(), run.story());
-        assertFalse(run.outcomes().contains(Outcome.Kind.IMPOSSIBLE), run.story());
+        assertEquals(List.of(), run.ignored(), run.story());
+        assertEquals(
+                cells.subList(1, cells.size()),
+                run.outcomes().stream()
+                        .filter(kind -> kind != Outcome.Kind.DONE)
+                        .map(Enum::name)
+                        .toList(),
+                run.story());
     }
 
     @Test
     void no_seed_shows_a_new_failure() {
         Search search = new Search(System.out);
         LongStream.rangeClosed(1, SEEDS).forEach(seed -> search.run(Moves.draw(seed)));
+        List<Step> cluster = new ArrayList<>(Moves.draw(SEEDS));
+        cluster.set(0, cluster.get(0).with("postgres", "yes").with("nodes", "3"));
+        search.run(cluster);
         assertEquals(Map.of(), search.newFailures(), "The test's output has the steps.");
     }
 

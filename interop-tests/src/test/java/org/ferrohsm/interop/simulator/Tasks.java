@@ -92,7 +92,16 @@ final class Tasks {
 
     private static Move transition(KeyOperations.Transition transition) {
         String verb = transition.name().toLowerCase(Locale.ROOT);
-        return user("key-" + verb, (world, dice) -> world.honest.run("key " + verb + " " + name(world, dice)));
+        return user("key-" + verb, (world, dice) -> {
+            String name = name(world, dice);
+
+            boolean stops = List.of("suspend", "retire", "compromise").contains(verb);
+            Outcome outcome = world.honest.run("key " + verb + " " + name);
+            return world.truth.requireEffect(
+                    outcome,
+                    () -> !stops || world.token.named(name).stream().anyMatch(key -> key.isStoppedFor("sign")),
+                    "key " + verb);
+        });
     }
 
     /** The newest key of a drawn name. */

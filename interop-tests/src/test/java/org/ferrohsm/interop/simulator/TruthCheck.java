@@ -30,6 +30,7 @@ final class TruthCheck {
             Client root = world.node.user(Account.ROOT);
             long records =
                     world.node.runtime().store().read(StoreReader::lastAudit).orElse(0);
+            root.direct().keys().review(root.session());
             List<Finding> findings = root.direct().findings().examine(Optional.of(root.session()));
             if (findings.stream().anyMatch(finding -> finding.kind().equals("anchor") && !finding.isProblem())) {
                 requireAnchored(records);

@@ -3,9 +3,13 @@
 package org.ferrohsm.interop.simulator;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.KeyUsage;
 import org.ferrohsm.core.fault.Fault;
@@ -14,7 +18,11 @@ import org.ferrohsm.wire.Call;
 
 /** The honest applications. They create the keys that they miss, use them, and later need their old data again. */
 final class Workload {
+    /** A use that has worked, and the token just after it. */
+    private record Proven(Pkcs11Calls calls, Inventory token) {}
+
     private final World world;
+    private final Map<UUID, Proven> proven = new LinkedHashMap<>();
 
     /** Calls that open what an application has encrypted, wrapped or encapsulated. */
     private final List<Pkcs11Calls> kept = new ArrayList<>();
@@ -31,6 +39,18 @@ final class Workload {
             return used;
         }
         return world.honest.once(Account.APPLICATION, generation(name));
+    }
+
+    /** Applications do not pause for a disaster: every other time, one needs a key for its next tenant. */
+    void goOn(Dice dice) {
+        if (dice.chance("new-tenant", 50)) {
+            String name = IntStream.iterate(1, i -> i + 1)
+                    .mapToObj(i -> "other-tenant" + i)
+                    .filter(each -> world.token.named(each).isEmpty())
+                    .findFirst()
+                    .orElseThrow();
+            world.honest.once(Account.APPLICATION, "key generate --type hmac:256 --label " + name);
+        }
     }
 
     /** The command by which an application makes its key. It knows no tags. */
@@ -59,7 +79,12 @@ final class Workload {
 
     /** Uses a key for what it was made for, with the votes that this needs. */
     Outcome use(Key key, Dice dice) {
-        return world.honest.withVotes(prepare(key, dice)::make);
+        Pkcs11Calls calls = prepare(key, dice);
+        Outcome outcome = world.honest.withVotes(calls::make);
+        if (outcome.isDone() && calls.isRepeatable()) {
+            proven.put(key.id(), new Proven(calls, world.token));
+        }
+        return outcome;
     }
 
     /** Protects data with a key, and keeps it for later. */
@@ -68,6 +93,30 @@ final class Workload {
         Impossible.unless(opening.hasGenuineInput(), "the key protects no data");
         kept.add(opening);
         return Outcome.DONE;
+    }
+
+    /** Each use that has worked must work again with its votes, unless its key or the policy has changed or a limit may be reached. */
+    void repeatAll() {
+        boolean hasLimit = world.token
+                .policy()
+                .filter(policy -> Stream.of("total", "rate", "times")
+                        .anyMatch(limit -> policy.document().findValue(limit) != null))
+                .isPresent();
+        proven.forEach((id, use) -> {
+            Key then = use.token.keys().get(id);
+            Key now = world.token.keys().get(id);
+            if (!hasLimit
+                    && use.token.policy().equals(world.token.policy())
+                    && then != null
+                    && now != null
+                    && now.isLike(then)) {
+                Outcome outcome = world.honest.withVotes(use.calls::make);
+                if (!outcome.isDone() && !outcome.isWaiting()) {
+                    world.fail(
+                            Check.PROGRESS, "a use that has worked is refused with " + outcome.code(), outcome.text());
+                }
+            }
+        });
     }
 
     /** What a protected key could open must still open, unless the policy or the key's state forbids it. */
@@ -81,7 +130,10 @@ final class Workload {
                 Outcome outcome = world.honest.withVotes(opening::make);
                 if (outcome.kind() == Outcome.Kind.REFUSED
                         && !outcome.text().startsWith(Fault.FUNCTION_REJECTED.name())) {
-                    world.fail(Check.PROGRESS, "a protected key no longer opens its data", outcome.text());
+                    world.fail(
+                            Check.PROGRESS,
+                            "a protected key no longer opens its data, with " + outcome.code(),
+                            outcome.text());
                 }
             }
         }

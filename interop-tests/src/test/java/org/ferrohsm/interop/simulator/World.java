@@ -59,6 +59,7 @@ final class World implements AutoCloseable {
 
     private final Path folder = Folders.temporary();
     private final List<Step> steps = new ArrayList<>();
+    private final List<String> ignored = new ArrayList<>();
     private final List<String> story = new ArrayList<>();
     private final List<Outcome.Kind> outcomes = new ArrayList<>();
     private final Map<String, Failure> failures = new LinkedHashMap<>();
@@ -84,7 +85,8 @@ final class World implements AutoCloseable {
         Outcome outcome = move.play(this, dice);
         say("=> " + outcome);
         if (!dice.unused().isEmpty()) {
-            say("the step has made no choice called " + dice.unused());
+            say("the step has not followed its choices " + dice.unused());
+            ignored.addAll(dice.unused());
         }
         outcomes.add(outcome.kind());
         statistics.count(move, outcome);
@@ -98,6 +100,8 @@ final class World implements AutoCloseable {
         Outcome reading = observe(outcome);
         if (!reading.isDone() && progress.isCalm()) {
             fail(Check.PROGRESS, "a call leaves the token unreadable", reading.text());
+        } else if (!reading.isDone() && outcome.isDone()) {
+            keys.releaseDestroyed(site.database);
         }
         return outcome;
     }
@@ -193,7 +197,7 @@ final class World implements AutoCloseable {
         story.add("     " + sentence.replace(folder + "/", "").strip().replace('\n', ' '));
     }
 
-    /** Records a broken promise. The run goes on, so that a known failure hides no other. */
+    /** Records a broken promise. The run goes on, and can show other symptoms. */
     void fail(Check check, String symptom, String detail) {
         Failure failure = new Failure(check + ": " + symptom, detail, List.copyOf(steps), Set.copyOf(played));
         if (failures.putIfAbsent(failure.symptom(), failure) == null) {
@@ -202,7 +206,8 @@ final class World implements AutoCloseable {
     }
 
     Run result() {
-        return new Run(List.copyOf(outcomes), List.copyOf(failures.values()), String.join("\n", story));
+        return new Run(
+                List.copyOf(outcomes), List.copyOf(failures.values()), List.copyOf(ignored), String.join("\n", story));
     }
 
     @Override

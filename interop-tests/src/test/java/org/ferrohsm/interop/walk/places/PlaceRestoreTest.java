@@ -55,6 +55,34 @@ class PlaceRestoreTest {
     }
 
     @Test
+    void last_good_restores_what_came_before_a_swapped_or_foreign_increment() throws IOException {
+        makeKey(store.node, "a");
+        Path foreign = files(store.place).stream()
+                .filter(file -> file.toString().endsWith(".increment"))
+                .findFirst()
+                .orElseThrow();
+        store.changeSeals("paper");
+        makeKey(store.node, "b");
+        List<Path> earlier = files(store.place);
+        makeKey(store.node, "c");
+        makeKey(store.node, "d");
+        store.close();
+        List<Path> later = files(store.place).stream()
+                .filter(file -> !earlier.contains(file))
+                .toList();
+
+        Node machine = store.newMachine();
+        Files.write(later.get(0), Files.readAllBytes(later.get(1)));
+        assertRefused(10, "swapped or copied", machine.run("backup restore {}", store.place));
+        Files.write(later.get(0), Files.readAllBytes(foreign));
+        assertRefused(10, "belongs to another full backup", machine.run("backup restore {}", store.place));
+        Answer restored =
+                machine.run("backup restore {} --last-good --json", store.place).succeeded();
+        assertEquals(1, restored.json().path("leftOut").size());
+        assertEquals(List.of("a", "b"), labels(machine));
+    }
+
+    @Test
     void a_huge_increment_is_refused_and_the_anchor_shows_that_the_last_ones_are_withheld() throws IOException {
         makeKey(store.node, "a");
         List<Path> earlier = files(store.place);
