@@ -95,8 +95,10 @@ final class AdminMoves {
                     .orElse(Outcome.DONE);
         });
         for (Object result : results) {
+            // A certificate that exists is returned without a new signature.
             if (result instanceof CallResult call
-                    && USES.contains(call.operation().toString())) {
+                    && USES.contains(call.operation().toString())
+                    && !call.algorithm().equals(KeyAction.CertifyOpenPgp.RESULT)) {
                 checkCall(world, call, values, before.named(arguments.keyName()));
             }
         }

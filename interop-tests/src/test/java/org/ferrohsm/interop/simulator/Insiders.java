@@ -4,6 +4,7 @@ package org.ferrohsm.interop.simulator;
 
 import static java.util.stream.Collectors.joining;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -31,6 +32,7 @@ final class Insiders {
                         dice);
             }),
             approver("repeat", (world, dice) -> world.insiders.repeat(dice)),
+            approver("break-glass", Insiders::breakGlass),
             approver("vote", Insiders::vote),
             approver("vote-forged", Insiders::forge),
             approver("eve-objects", (world, dice) -> world.honest.againstEve(() -> Tasks.any(world, dice))));
@@ -93,6 +95,30 @@ final class Insiders {
         if (revoked.stream().anyMatch(this::works)) {
             world.fail(Check.QUORUM, "a revoked credential works again", "");
         }
+    }
+
+    /** One officer approves alone, early or after the delay, and does so again before the others have reviewed it. */
+    private static Outcome breakGlass(World world, Dice dice) {
+        Pkcs11Calls use = world.workload.prepare(Tasks.key(world, dice), Account.PROGRAM, dice);
+        Outcome first = approveAlone(world, use, dice);
+        if (first.isDone() && Move.attempt(() -> approveAlone(world, use, dice)).isDone()) {
+            world.fail(
+                    Check.QUORUM,
+                    "a second emergency needs no review of the first",
+                    use.key().toString());
+        }
+        return first;
+    }
+
+    private static Outcome approveAlone(World world, Pkcs11Calls use, Dice dice) {
+        Optional<Ballots.Ballot> ballot = world.ballots
+                .namedIn(use.make())
+                .filter(found -> found.request.emergency() != null && found.approvers.isEmpty());
+        Impossible.unless(ballot.isPresent(), "the use opens no request with a way in an emergency");
+        world.pass(Duration.ofMinutes(dice.number("minutes", 5, 31, 31)));
+        world.insiders.vote(
+                ballot.orElseThrow(), world.setup.people().contains("cat") ? "cat" : "eve", Verdict.APPROVE);
+        return use.make();
     }
 
     private static Outcome vote(World world, Dice dice) {

@@ -165,7 +165,7 @@ final class Policies {
         terms.put("decide-within", dice.word("decide-within", "PT90M", "P3D"));
         if (!operation.equals("destroy") && dice.chance("activation", 8)) {
             terms.put("activation", Map.of("uses", 2));
-        } else if (dice.chance("break-glass", 3)) {
+        } else if (dice.chance("break-glass", 30)) {
             terms.put("break-glass", Map.of("approvals", quorum("officers", 1), "after", "PT30M"));
         }
         return terms;

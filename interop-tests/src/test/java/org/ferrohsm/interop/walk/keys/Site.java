@@ -36,7 +36,6 @@ final class Site implements AutoCloseable {
     private @Nullable SSLContext kmipIdentity;
 
     Site(Path folder) throws IOException {
-
         InstantSource still = () -> Instant.ofEpochMilli(millis.get());
         clock = still.withZone(ZoneOffset.UTC);
         node = new Node(folder, "memory:");
