@@ -82,7 +82,7 @@ final class AdminArguments {
 
     /** The name of the key that the call is about. */
     String keyName() {
-        return is(".*(create|generate|unreserve|import).*") || dice.chance("any-name", 15)
+        return is(".*(create|generate|import).*") || dice.chance("any-name", 15)
                 ? world.setup.name(dice)
                 : key().name();
     }
@@ -172,7 +172,12 @@ final class AdminArguments {
             case "Wrap" ->
                 new KeyAction.Wrap(dice.chance("wraps-named", 40) ? world.setup.name(dice) : exportableKey(), "");
             case "Unwrap" ->
-                new KeyAction.Unwrap(bytes("wrapped"), "", Templates.label(dice), "aes:256", Optional.empty());
+                new KeyAction.Unwrap(
+                        bytes("wrapped"),
+                        "",
+                        dice.chance("free-label", 60) ? "other-unwrapped" : Templates.label(dice),
+                        "aes:256",
+                        Optional.empty());
             case "DestroyBelow", "RetireBelow" -> Records.build(type, field -> dice.number("below", 1, 2, 3));
             case "FileInput" ->
                 new FileInput(
@@ -258,7 +263,7 @@ final class AdminArguments {
             case "key", "keys", "labels" -> keyName();
             case "name" ->
                 is("named.unreserve")
-                        ? keyName()
+                        ? Tasks.lostKey(world, dice).name()
                         : is("governance.*") ? text("person") : is("tokens.*") ? "dev" : "app";
             case "client", "clients", "issuer", "issuers", "audience", "audiences", "subject", "subjects", "kid" ->
                 "app";
@@ -379,13 +384,7 @@ final class AdminArguments {
             case "call" -> last(ServiceOperations.Waiting.class).call();
             case "token" -> client().inside().token();
             case "certificate" -> certificate().id();
-            case "keys" ->
-                dice.pick(
-                                "lost",
-                                world.everSeen.values().stream()
-                                        .filter(key -> !world.token.keys().containsKey(key.id()))
-                                        .toList())
-                        .id();
+            case "keys" -> Tasks.lostKey(world, dice).id();
             case "id", "request" ->
                 is("store.*")
                         ? last(StoreOperations.StagedBackup.class).id()

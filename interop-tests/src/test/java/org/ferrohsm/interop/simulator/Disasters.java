@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -235,6 +236,10 @@ final class Disasters {
         Site next = world.keys.newMachine(world.setup.isPostgres, world.setup.nodes);
         Outcome outcome =
                 Move.attempt(() -> isFromPlace ? world.keys.restorePlace(next) : world.keys.restoreFile(next));
+        if (world.place.hasBadFile("")
+                && Restores.contents(world, next, outcome).equals(Optional.of(Inventory.EMPTY))) {
+            outcome = new Outcome(Outcome.Kind.FAULT, "the last good state is older than the token");
+        }
         if (outcome.isDone()) {
             // The restore has said that it undoes what came later.
             world.quorum.forget();

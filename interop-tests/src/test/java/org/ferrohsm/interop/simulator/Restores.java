@@ -39,10 +39,10 @@ final class Restores {
         List<String> own = Stream.concat(world.replaced.stream(), Stream.of(world.site))
                 .flatMap(site -> world.place.chainsOf(site).stream())
                 .toList();
-        boolean offersChains = own.stream().anyMatch(refusal::contains);
+        boolean offersChains = own.stream().anyMatch(chain -> refusal.contains("--log " + chain));
         return own.stream()
                 .map(chain -> offersChains ? chain : BackupDisk.chainOf(chain))
-                .filter(refusal::contains)
+                .filter(name -> refusal.contains(offersChains ? "--log " + name : name))
                 .reduce((older, newer) -> newer)
                 .map(name -> " --log " + name)
                 .orElse("");

@@ -110,6 +110,14 @@ final class Tasks {
         return keys.isEmpty() ? dice.pick("other-key", world.token.keys().values()) : keys.get(keys.size() - 1);
     }
 
+    static Key lostKey(World world, Dice dice) {
+        return dice.pick(
+                "lost",
+                world.everSeen.values().stream()
+                        .filter(key -> !world.token.keys().containsKey(key.id()))
+                        .toList());
+    }
+
     private static String name(World world, Dice dice) {
         String name = key(world, dice).name();
         Impossible.unless(!name.isEmpty(), "the key has no name");
@@ -186,10 +194,8 @@ final class Tasks {
             sources.add(world.place.volume.folder.toString());
         }
         String source = dice.pick("source", sources, path -> path.endsWith("place") ? "place" : "file");
-        List<Key> gone = world.everSeen.values().stream()
-                .filter(key -> !world.token.keys().containsKey(key.id()))
-                .toList();
-        return world.honest.run("key recover " + dice.pick("lost", gone).id() + " --from " + source
+
+        return world.honest.run("key recover " + lostKey(world, dice).id() + " --from " + source
                 + (dice.chance("as-import", 15) ? " --as-import" : ""));
     }
 

@@ -128,7 +128,9 @@ final class Workload {
                     && key.state() == KeyState.ACTIVE
                     && usage(key).equals(usage(opening.key()))) {
                 Outcome outcome = world.honest.withVotes(opening::make);
+                // A profile lets a public key encrypt with PKCS#1 v1.5, which it has never let anybody decrypt.
                 if (outcome.kind() == Outcome.Kind.REFUSED
+                        && !outcome.text().contains("security profile")
                         && !outcome.text().startsWith(Fault.FUNCTION_REJECTED.name())) {
                     world.fail(
                             Check.PROGRESS,
