@@ -23,8 +23,11 @@ WITH_VAULT = PATH="$$PATH:$(CURDIR)/target/service/programs/bin"
 service_check = $(WITH_VAULT) interop-tests/service/run.sh $1 $(SECONDS)
 WALK = -Dferrohsm.walk.seeds=$(or $(SEEDS),1-10) "-Dferrohsm.walk.round=$(ROUND)"
 CRASH = -Dferrohsm.crash.store=$(or $(STORE),sqlite) -Dferrohsm.crash.seed=$(or $(SEED),1)
+# Tests have the optimising compiler only for cryptography. A long simulation is faster with it everywhere.
+OPTIMISE_ALL = -XX:CompilerDirectivesFile= -XX:+C1ProfileCalls -XX:+C1ProfileBranches -XX:+C1ProfileCheckcasts
 # METHOD SECONDS. A test that takes an hour longer than it was given has hung.
-simulation = export TEST='LongSimulationTest\#$1' SIMULATE_SECONDS=$2 SILENCE=$$(($2 + 3600)); $(LOOP) one
+simulation = export TEST='LongSimulationTest\#$1' SIMULATE_SECONDS=$2 SILENCE=$$(($2 + 3600)) \
+	JVM_OPTIONS="$(if $(REPLAY),,$(OPTIMISE_ALL)) $(JVM_OPTIONS)"; $(LOOP) one
 
 # Keys and their rules
 
@@ -32,7 +35,7 @@ simulate.about = runs the simulator for SECONDS (600) from a random SEED, favour
 simulate.needs = deps
 simulate.run = $(call simulation,no_run*,$(or $(SECONDS),600))
 
-simulate-removed.about = removes COUNT (30) checks, drawn by SEED (1), from the product, and counts those that the simulator notices in SECONDS (900)
+simulate-removed.about = removes COUNT (30) checks, drawn by SEED (1) among those that match ONLY, from the product, and counts those that the simulator notices in SECONDS (900)
 simulate-removed.needs = deps
 simulate-removed.run = $(call simulation,removed*,$(or $(SECONDS),900))
 simulate-removed.manual = it measures the simulator, and not the product

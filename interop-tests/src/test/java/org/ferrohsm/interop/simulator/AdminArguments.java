@@ -129,16 +129,18 @@ final class AdminArguments {
             case "byte[]" -> bytes(name);
             case "UUID" -> id(name);
             case "SecretBytes" -> SecretBytes.adopt(secret(name));
-            case "Template" ->
-                name.equals("objects")
-                        ? Templates.imported(dice)
-                        : is("keys.impose")
-                                ? Template.builder()
-                                        .put(Cka.CKA_SENSITIVE, true)
-                                        .build()
-                                : Templates.identity(dice).build();
+            case "Template" -> template(name);
             default -> structure(type, name);
         };
+    }
+
+    private Template template(String name) {
+        if (is("keys.impose")) {
+            return Template.builder().put(Cka.CKA_SENSITIVE, true).build();
+        }
+        return name.equals("objects")
+                ? Templates.imported(dice)
+                : Templates.identity(dice).build();
     }
 
     /** A value whose fields depend on each other is built whole, and any other field by field. */
@@ -214,11 +216,12 @@ final class AdminArguments {
     private NamedChange change() {
         NamedChange.Target target =
                 dice.chance("by-id", 50) ? NamedChange.Target.object(key().id()) : NamedChange.Target.named(keyName());
-        return switch (is("keys.importChain")
-                ? NamedChange.Kind.CERTIFY
-                : is("keys.importNamed")
-                        ? NamedChange.Kind.CREATE
-                        : dice.pick("kind", List.of(NamedChange.Kind.values()))) {
+        NamedChange.Kind kind = switch (operation.name()) {
+            case "keys.importChain" -> NamedChange.Kind.CERTIFY;
+            case "keys.importNamed" -> NamedChange.Kind.CREATE;
+            default -> dice.pick("kind", List.of(NamedChange.Kind.values()));
+        };
+        return switch (kind) {
             case GENERATE -> KeyKind.draw(dice).generate(keyName(), Template.EMPTY);
             case CREATE -> NamedChange.create(keyName(), Templates.imported(dice), Optional.empty());
             case KEEP -> NamedChange.keep(keyName(), client().handle(SessionKeys.dataKey(client())), Optional.empty());
@@ -248,9 +251,11 @@ final class AdminArguments {
             case "limit", "days" -> 10;
             case "keepFor", "lifetime" -> 600;
             case "expires", "until", "notAfter" ->
-                world.time.instant().plus(Duration.ofDays(30)).toEpochMilli() / (is("named.*") ? 1000 : 1);
+                world.time.clock.instant().plus(Duration.ofDays(30)).toEpochMilli() / (is("named.*") ? 1000 : 1);
             case "before" ->
-                is("authorities.*") ? world.time.millis() - Duration.ofDays(3).toMillis() : Long.MAX_VALUE;
+                is("authorities.*")
+                        ? world.time.clock.millis() - Duration.ofDays(3).toMillis()
+                        : Long.MAX_VALUE;
             default -> dice.chance("zero-" + name, 80) ? 0 : dice.number(name, 1, 2);
         };
     }
@@ -261,10 +266,7 @@ final class AdminArguments {
             case "label" ->
                 is("tokens.*|changes.*") ? "other" : is("clientKeys.perform") ? Templates.label(dice) : keyName();
             case "key", "keys", "labels" -> keyName();
-            case "name" ->
-                is("named.unreserve")
-                        ? Tasks.lostKey(world, dice).name()
-                        : is("governance.*") ? text("person") : is("tokens.*") ? "dev" : "app";
+            case "name" -> name();
             case "client", "clients", "issuer", "issuers", "audience", "audiences", "subject", "subjects", "kid" ->
                 "app";
             case "person" -> dice.pick("person", Prepared.PEOPLE);
@@ -289,16 +291,7 @@ final class AdminArguments {
                                 AuthorityOperations.Issued::subject)
                         .serialNumber();
             case "fingerprint" -> is("people.*") ? Passkey.fingerprint(bytes("publicKey")) : "ab".repeat(32);
-            case "id" ->
-                is("authorities.*|service.*")
-                        ? "ab".repeat(16)
-                        : is("clients.releaseIdentity")
-                                ? dice.pick(
-                                                "identity",
-                                                client().direct().clients().identities(client().session()),
-                                                each -> each.identity().name())
-                                        .id()
-                                : last(ClientOperations.CredentialInfo.class).id();
+            case "id" -> textId();
             case "secret" -> last(PeopleOperations.InvitationInfo.class).secret();
             case "jwt" -> last(IssuerOperations.IssuedJwt.class).token();
             case "request" -> Prepared.file("dev.request");
@@ -313,6 +306,43 @@ final class AdminArguments {
         };
     }
 
+    private String name() {
+        if (is("named.unreserve")) {
+            return Tasks.lostKey(world, dice).name();
+        }
+        if (is("governance.*")) {
+            return text("person");
+        }
+        return is("tokens.*") ? "dev" : "app";
+    }
+
+    private String textId() {
+        if (is("clients.releaseIdentity")) {
+            return dice.pick(
+                            "identity",
+                            client().direct().clients().identities(client().session()),
+                            each -> each.identity().name())
+                    .id();
+        }
+        return is("authorities.*|service.*")
+                ? "ab".repeat(16)
+                : last(ClientOperations.CredentialInfo.class).id();
+    }
+
+    private byte[] publicKey() {
+        if (is("people.*")) {
+            return Prepared.publicKey(text("person"));
+        }
+        Key pair = is("issuers.*")
+                ? SessionKeys.make(
+                        world.node.user(Account.OPERATOR),
+                        new KeyKind(KeyType.P256, KeyUsage.SIGN),
+                        Template.EMPTY,
+                        dice)
+                : key();
+        return pair.attributes().bytes(Cka.CKA_PUBLIC_KEY_INFO);
+    }
+
     private byte[] bytes(String name) {
         return switch (name) {
             case "text" -> Policies.hostile(world, dice).getBytes(UTF_8);
@@ -321,18 +351,7 @@ final class AdminArguments {
                 action.equals(Optional.of(KeyAction.Decapsulate.class))
                         ? dice.bytes(name, (int) dice.number("length", 768, 1088, 1568))
                         : last(CallResult.class).data();
-            case "publicKey", "publicKeyInfo" ->
-                is("people.*")
-                        ? Prepared.key(text("person")).publicKey()
-                        : (is("issuers.*")
-                                        ? SessionKeys.make(
-                                                world.node.user(Account.OPERATOR),
-                                                new KeyKind(KeyType.P256, KeyUsage.SIGN),
-                                                Template.EMPTY,
-                                                dice)
-                                        : key())
-                                .attributes()
-                                .bytes(Cka.CKA_PUBLIC_KEY_INFO);
+            case "publicKey", "publicKeyInfo" -> publicKey();
             case "certificate", "chain" -> certificate().attributes().bytes(Cka.CKA_VALUE);
             case "unsigned" ->
                 client().direct()
@@ -365,10 +384,10 @@ final class AdminArguments {
         if (name.equals("pkcs8")) {
             return Base64.getMimeDecoder().decode(Prepared.file("subkey.pem").replaceAll("-----.*-----", ""));
         }
-        return (name.equals("soPin") || is("tokens.resetSoPin")
-                        ? Daemon.SO_PIN
-                        : name.startsWith("secret") ? "" : Daemon.PIN)
-                .getBytes(UTF_8);
+        if (name.startsWith("secret")) {
+            return new byte[0];
+        }
+        return (name.equals("soPin") || is("tokens.resetSoPin") ? Daemon.SO_PIN : Daemon.PIN).getBytes(UTF_8);
     }
 
     private UUID id(String name) {
@@ -376,6 +395,9 @@ final class AdminArguments {
             return dice.chance("held", 70)
                     ? last(KmipOperations.ManagedObject.class).id()
                     : key().id();
+        }
+        if (is("store.*")) {
+            return last(StoreOperations.StagedBackup.class).id();
         }
         if (is("service.withdraw") && dice.chance("own", 80)) {
             return last(ServiceOperations.Waiting.class).request();
@@ -386,11 +408,9 @@ final class AdminArguments {
             case "certificate" -> certificate().id();
             case "keys" -> Tasks.lostKey(world, dice).id();
             case "id", "request" ->
-                is("store.*")
-                        ? last(StoreOperations.StagedBackup.class).id()
-                        : is("clientKeys.(call|search)")
-                                ? key().id()
-                                : world.ballots.pick(dice).request.id();
+                is("clientKeys.(call|search)")
+                        ? key().id()
+                        : world.ballots.pick(dice).request.id();
             default -> key().id();
         };
     }
@@ -433,7 +453,7 @@ final class AdminArguments {
     private Key certificate() {
         return dice.pick(
                 "certificate",
-                world.node.user(Account.OPERATOR).objects().values().stream()
+                world.node.user(Account.OPERATOR).objects().stream()
                         .filter(object -> object.objectClass() == Cko.CKO_CERTIFICATE)
                         .toList());
     }

@@ -11,10 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ferrohsm.core.admin.ChangeOperations;
 import org.ferrohsm.core.admin.ClientKeyOperations;
 import org.ferrohsm.core.admin.ClientOperations;
 import org.ferrohsm.core.admin.KeyAction;
+import org.ferrohsm.core.admin.KeyRequest;
 import org.ferrohsm.core.admin.ServiceOperations;
 import org.ferrohsm.core.admin.ServiceOperations.CallResult;
 import org.ferrohsm.core.ck.Cko;
@@ -92,7 +94,9 @@ final class AdminMoves {
             return results.stream()
                     .flatMap(result -> unfinished(result).stream())
                     .findFirst()
-                    .orElse(Outcome.DONE);
+                    .orElseGet(() -> account == Account.SERVICE && changesState(operation, values)
+                            ? saveStop(arguments.client())
+                            : Outcome.DONE);
         });
         for (Object result : results) {
             // A certificate that exists is returned without a new signature.
@@ -106,6 +110,19 @@ final class AdminMoves {
             checkUseById(world, account, operation.name(), values, before);
         }
         return outcome;
+    }
+
+    private static boolean changesState(AdminOperation operation, Object[] values) {
+        return operation.name().matches("kmip.changeState|overview.suspendKey")
+                || Stream.of(values)
+                        .anyMatch(value -> value instanceof KeyRequest request
+                                && request.action() instanceof KeyAction.ChangeState);
+    }
+
+    /** The core does not wait until a place has a stop. The service asks it to, and passes its warning on. */
+    private static Outcome saveStop(Client service) {
+        return new Outcome(
+                Outcome.Kind.DONE, service.admin.store().saveChanges().orElse("the stop is saved"));
     }
 
     /** Some operations say in their result that they were refused, or have to wait. */

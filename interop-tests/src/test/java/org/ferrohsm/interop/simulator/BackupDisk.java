@@ -15,6 +15,7 @@ import org.ferrohsm.core.backup.ChainFile;
 import org.ferrohsm.core.backup.place.FolderPlace;
 import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.core.backup.place.PlaceException;
+import org.ferrohsm.core.governance.change.Item;
 
 /** The disk of the place. It can be away or full, and its files can be damaged or unreadable. */
 final class BackupDisk {

@@ -5,7 +5,6 @@ package org.ferrohsm.interop.simulator;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -16,19 +15,24 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import org.ferrohsm.core.admin.PeopleOperations.PersonKey;
+import org.ferrohsm.core.governance.approval.Emergency;
 import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.RequestWording;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.governance.approval.Vote;
+import org.ferrohsm.core.governance.policy.Quorum;
 
 /** The requests that approvers were shown, who has voted on each, and how often it was spent. */
 final class Ballots {
     /** One request. The simulator counts its votes itself. */
     static final class Ballot {
         final Request request;
+
+        /** The voters who have signed an approval. A person with a passkey is two voters. */
         final Set<String> approvers = new TreeSet<>();
+
         final Instant opened;
         Instant lastVote;
 
@@ -48,10 +52,17 @@ final class Ballots {
             return RequestWording.headline(request);
         }
 
+        boolean isBy(PersonKey key) {
+            return key.accounts().contains(request.subject().requester().describe());
+        }
+
         String operation() {
             return request.subject().operation().toString();
         }
     }
+
+    /** The simulator sees a request only when its call has ended. */
+    private static final Duration TOLERANCE = Duration.ofMinutes(1);
 
     private final World world;
     private final Map<UUID, Ballot> all = new LinkedHashMap<>();
@@ -97,32 +108,65 @@ final class Ballots {
     }
 
     /** Signs a vote. An approval counts from now on, since anybody can hand it in. */
-    byte[] sign(Ballot ballot, String person, Verdict verdict) {
+    byte[] sign(Ballot ballot, String voter, Verdict verdict) {
         if (verdict == Verdict.APPROVE) {
-            ballot.approvers.add(person);
-            ballot.lastVote = is(ballot, RequestState.APPROVED) ? ballot.lastVote : world.time.trueTime();
+            count(ballot, voter);
         }
-        return Vote.cast(ballot.request.digest(), verdict, Prepared.key(person), world.time.millis())
+        byte[] digest = ballot.request.digest();
+        long now = world.time.clock.millis();
+        return (Authenticator.isPasskey(voter)
+                        ? new Authenticator(voter).vote(digest, verdict, now)
+                        : Vote.cast(digest, verdict, Prepared.key(voter), now))
                 .encode();
     }
 
-    Outcome vote(Ballot ballot, String person, Verdict verdict) {
-        Outcome outcome = handIn(ballot, sign(ballot, person, verdict));
-        if (outcome.isDone() && !mayVote(ballot, person)) {
-            world.fail(Check.QUORUM, "the vote of a stranger or of the requester is accepted", person);
+    /** Notes that an approval has been signed. */
+    void count(Ballot ballot, String voter) {
+        ballot.approvers.add(voter);
+        ballot.lastVote = is(ballot, RequestState.APPROVED) ? ballot.lastVote : world.time.trueTime();
+    }
+
+    Outcome vote(Ballot ballot, String voter, Verdict verdict) {
+        Outcome outcome = handIn(ballot, sign(ballot, voter, verdict));
+        if (outcome.isDone() && !isAsked(ballot, voter) && !hasSayInEmergency(ballot, voter, verdict)) {
+            world.fail(Check.QUORUM, "the vote of a stranger or of the requester is accepted", voter);
         }
         ballot.hasEnded |= outcome.isDone() && verdict != Verdict.APPROVE;
         return outcome;
     }
 
-    private boolean mayVote(Ballot ballot, String person) {
-        return world.token.people().stream()
-                .filter(key -> Arrays.equals(Prepared.key(person).publicKey(), key.key()))
-                .filter(key -> !key.accounts()
-                        .contains(ballot.request.subject().requester().describe()))
-                .anyMatch(key -> ballot.request.emergency() != null
-                        || !Collections.disjoint(
-                                key.groups(), ballot.request.quorum().counts().keySet()));
+    /** Whether a voter belongs to a request's regular quorum. */
+    boolean isAsked(Ballot ballot, String voter) {
+        return (ballot.request.passkeys() || !Authenticator.isPasskey(voter))
+                && isAmong(ballot.request.quorum(), ballot, voter);
+    }
+
+    /** The honest people whom a request asks. */
+    List<String> honestVoters(Ballot ballot) {
+        return Prepared.PEOPLE.stream()
+                .filter(person -> !person.equals("eve") && isAsked(ballot, person))
+                .toList();
+    }
+
+    /** Those who approve in an emergency can deny at once, and approve after the delay. */
+    private boolean hasSayInEmergency(Ballot ballot, String voter, Verdict verdict) {
+        Emergency emergency = ballot.request.emergency();
+        return emergency != null
+                && !Authenticator.isPasskey(voter)
+                && isAmong(emergency.quorum(), ballot, voter)
+                && (verdict != Verdict.APPROVE
+                        || Duration.between(ballot.opened, world.time.trueTime())
+                                        .plus(TOLERANCE)
+                                        .toMillis()
+                                >= emergency.after());
+    }
+
+    private boolean isAmong(Quorum quorum, Ballot ballot, String voter) {
+        return world.token
+                .keyOf(voter)
+                .filter(key -> !ballot.isBy(key)
+                        && !Collections.disjoint(key.groups(), quorum.counts().keySet()))
+                .isPresent();
     }
 
     Outcome handIn(Ballot ballot, byte[] vote) {
@@ -140,33 +184,22 @@ final class Ballots {
         return !ballot.hasEnded
                 && ballot.spent < terms.path("activation").path("uses").asLong(1)
                 && token.policy().stream().allMatch(policy -> policy.revision() == ballot.request.policyVersion())
-                && waited.compareTo(duration(terms, "decide-within", "PT24H")) <= 0
-                && !world.callBegan().isAfter(ballot.lastVote.plus(duration(terms, "use-within", "PT1H")))
+                && waited.compareTo(Rules.duration(terms, "decide-within", "PT24H")) <= 0
+                && !world.callBegan().isAfter(ballot.lastVote.plus(Rules.duration(terms, "use-within", "PT1H")))
                 && (hasQuorum(ballot, terms, token)
                         || (emergency.has("after")
-                                && waited.plusMinutes(1).compareTo(duration(emergency, "after", "")) >= 0
+                                && waited.plus(TOLERANCE).compareTo(Rules.duration(emergency, "after", "")) >= 0
                                 && hasQuorum(ballot, emergency, token)));
     }
 
-    private static Duration duration(JsonNode terms, String field, String otherwise) {
-        return Duration.parse(terms.path(field).asText(otherwise));
-    }
-
     private static boolean hasQuorum(Ballot ballot, JsonNode terms, Inventory token) {
-        String requester = ballot.request.subject().requester().describe();
-        List<PersonKey> counting = token.people().stream()
-                .filter(key -> ballot.approvers.stream()
-                        .anyMatch(person -> Arrays.equals(Prepared.key(person).publicKey(), key.key())))
-                .filter(key -> !key.accounts().contains(requester))
+        List<PersonKey> counting = ballot.approvers.stream()
+                .filter(voter -> !Authenticator.isPasskey(voter)
+                        || terms.path("passkeys").asText().equals("allow"))
+                .flatMap(voter -> token.keyOf(voter).stream())
+                .filter(key -> !ballot.isBy(key))
                 .toList();
-        return Rules.items(terms.path("approvals")).stream()
-                .allMatch(seats -> counting.stream()
-                                .filter(key -> key.groups()
-                                        .contains(seats.path("group").asText()))
-                                .map(PersonKey::person)
-                                .distinct()
-                                .count()
-                        >= seats.path("count").asInt());
+        return Rules.items(terms.path("approvals")).stream().allMatch(seats -> token.fills(seats, counting::contains));
     }
 
     /** A restore ends all approvals. */

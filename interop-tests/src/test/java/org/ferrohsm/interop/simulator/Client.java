@@ -3,15 +3,15 @@
 package org.ferrohsm.interop.simulator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -21,6 +21,8 @@ import org.ferrohsm.bridge.DebugLog;
 import org.ferrohsm.bridge.handler.Attachment;
 import org.ferrohsm.bridge.handler.Handlers;
 import org.ferrohsm.bridge.handler.Library;
+import org.ferrohsm.client.Cryptoki;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.client.daemon.DaemonCryptoki;
 import org.ferrohsm.client.daemon.Transport;
 import org.ferrohsm.core.admin.Administration;
@@ -37,12 +39,14 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.store.api.ObjectPosition;
 import org.ferrohsm.wire.Call;
 import org.ferrohsm.wire.FailureCause;
 import org.ferrohsm.wire.Protocol;
 import org.ferrohsm.wire.WireReader;
 import org.ferrohsm.wire.WireWriter;
 import org.ferrohsm.wire.codec.ReturnValues;
+import org.jspecify.annotations.Nullable;
 
 /** One process's connection to a node. Its calls are the daemon's real messages, which are answered in this thread. */
 final class Client implements Transport {
@@ -58,7 +62,8 @@ final class Client implements Transport {
     private final HsmRuntime runtime;
     private final Application application;
     private final Bridge bridge;
-    private long session;
+    private final Cryptoki cryptoki = new DaemonCryptoki(this);
+    private @Nullable Session session;
 
     Client(World world, Daemon node, Account account) {
         this.world = world;
@@ -66,16 +71,16 @@ final class Client implements Transport {
         runtime = node.runtime();
         application = runtime.newApplication(account.caller(), "");
         bridge = new Bridge(new Library(who -> new Attached(runtime, application)), HANDLERS, Protocol.CURRENT, SILENT);
-        admin = new DaemonCryptoki(this).administration();
+        admin = cryptoki.administration();
         call(Call.C_Initialize, out -> Protocol.introduce(new byte[1], out), in -> true);
     }
 
     /** Opens the session with the first token and logs in, as far as that is needed. */
     Client loggedIn(long role) {
-        if (application.sessions(0).stream().noneMatch(open -> open.handle() == session)) {
-            session = open(0, SESSION_FLAGS);
+        if (session == null || application.sessions(0).stream().noneMatch(open -> open.handle() == session())) {
+            session = cryptoki.open(0);
         }
-        if (runtime.sessions().require(application, session).access().role() == null) {
+        if (runtime.sessions().require(application, session()).access().role() == null) {
             logIn(role);
         }
         return this;
@@ -86,7 +91,7 @@ final class Client implements Transport {
         try {
             runtime.sessions()
                     .login(
-                            application.session(session),
+                            application.session(session()),
                             role,
                             TestTokens.pin(role == Cku.CKU_SO ? Daemon.SO_PIN : Daemon.PIN));
         } catch (HsmException e) {
@@ -98,12 +103,17 @@ final class Client implements Transport {
     }
 
     long session() {
-        return session;
+        return calls().handle();
+    }
+
+    /** The calls of the session with the first token. */
+    Session calls() {
+        return requireNonNull(session);
     }
 
     /** The token as the core sees it, with the values of keys. It is for the checks, and for choosing arguments. */
     TokenAccess inside() {
-        return application.session(session).access();
+        return application.session(session()).access();
     }
 
     /** The administrative operations without the wire, for the checks, whose calls are no moves. */
@@ -121,16 +131,28 @@ final class Client implements Transport {
                         .state());
     }
 
-    /** The objects that a search finds, by their handles. */
-    SortedMap<Long, Key> objects() {
-        SortedMap<Long, Key> found = new TreeMap<>();
-        for (long handle : inside().find(Template.EMPTY)) {
-            HsmObject object = inside().open(handle, Fault.OBJECT_HANDLE_INVALID);
-            if (object.objectClass() <= Cko.CKO_SECRET_KEY) {
-                found.put(handle, describe(object));
-            }
-        }
-        return found;
+    /** The object with a handle, as it is now. */
+    Key describe(long handle) {
+        return describe(inside().open(handle, Fault.OBJECT_HANDLE_INVALID));
+    }
+
+    /** The objects that a search finds: the stored ones from the oldest, and then the session's. A search has no fixed order. */
+    List<Key> objects() {
+        List<UUID> stored = storedIds();
+        return LongStream.of(inside().find(Template.EMPTY))
+                .sorted()
+                .mapToObj(handle -> inside().open(handle, Fault.OBJECT_HANDLE_INVALID))
+                .filter(object -> object.objectClass() <= Cko.CKO_SECRET_KEY)
+                .sorted(Comparator.comparing(object -> object.onToken() ? stored.indexOf(object.id()) : stored.size()))
+                .map(this::describe)
+                .toList();
+    }
+
+    /** The ids of the first token's rows of objects, from the oldest. */
+    List<UUID> storedIds() {
+        return runtime.store().read(tx -> tx.findObjects(inside().token(), Map.of(), 0, 1000)).stream()
+                .map(ObjectPosition::id)
+                .toList();
     }
 
     /** The handle of an object, or 0 if a search does not find it. */

@@ -31,6 +31,22 @@ final class Corruption {
         return changed;
     }
 
+    /** A CBOR record with one field set. */
+    static byte[] withField(byte[] record, long field, CborValue value) {
+        SortedMap<CborValue.Key, CborValue> fields =
+                new TreeMap<>(((CborValue.Dictionary) CborReader.decode(record)).entries());
+        fields.put(new CborValue.Unsigned(field), value);
+        return CborWriter.encode(new CborValue.Dictionary(fields));
+    }
+
+    static byte[] withLaterVersion(byte[] record) {
+        return withField(record, 1, new CborValue.Unsigned(99));
+    }
+
+    static byte[] withUnknownField(byte[] record) {
+        return withField(record, 99, new CborValue.Text("unknown"));
+    }
+
     /** Changes the numbers in a CBOR map, and otherwise any bytes. */
     static byte[] ofFields(byte[] bytes, Dice dice) {
         try {

@@ -31,6 +31,7 @@ final class Daemon {
     private final Map<String, Client> clients = new HashMap<>();
     private SimulatedMachine machine;
     private @Nullable HsmRuntime runtime;
+    private String writtenSettings = "";
     private String whyDown = "it was not started";
 
     Daemon(World world, Site site, String name) {
@@ -53,6 +54,7 @@ final class Daemon {
             HsmConfig config = TestTokens.simulated(HsmConfig.load(environment()), machine);
             runtime = HsmRuntime.open(config);
             runtime.servedBy(config::daemon);
+            world.rsaKeys.installIn(runtime.engines());
         });
         whyDown = started.text();
         step();
@@ -140,7 +142,12 @@ final class Daemon {
     }
 
     private Map<String, String> environment() {
-        Path file = Folders.write(site.home.resolve(name + ".conf"), site.configuration(name));
+        Path file = site.home.resolve(name + ".conf");
+        String settings = site.configuration(name);
+        if (!settings.equals(writtenSettings)) {
+            Folders.write(file, settings);
+            writtenSettings = settings;
+        }
         return Map.of("HOME", site.home.toString(), "FERROHSM_CONF", file.toString());
     }
 }

@@ -22,9 +22,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.ferrohsm.interop.walk.Commits;
 import org.ferrohsm.store.Stores;
-import org.ferrohsm.store.api.Scopes;
-import org.ferrohsm.store.api.TokenStore;
+import org.ferrohsm.store.entry.EntryKind;
 import org.ferrohsm.store.fixture.PostgresServer;
 import org.jspecify.annotations.Nullable;
 
@@ -43,10 +43,6 @@ final class Database implements AutoCloseable {
 
     /** The tables by which PostgreSQL's nodes follow its commits. */
     private static final List<String> COMMITS = List.of("state", "recent_commit");
-
-    private static final String ANNOUNCE = """
-            UPDATE state SET commits = commits + 1, last_commit = last_commit + 1, last_change = commits + 1;
-            INSERT INTO recent_commit SELECT commits % 65536, last_commit FROM state ON CONFLICT (slot) DO UPDATE SET id = excluded.id""";
 
     /** A row without its null columns. Bytes are in buffers, so that equal rows are equal. */
     record Row(String table, Map<String, Object> columns) {
@@ -68,6 +64,12 @@ final class Database implements AutoCloseable {
             Map<String, Object> changed = new LinkedHashMap<>(columns);
             changed.put(column, ByteBuffer.wrap(value));
             return new Row(table, changed);
+        }
+
+        boolean belongsToLog() {
+            return table.equals("entry")
+                    ? EntryKind.belongsToLog(uuid("scope"), (String) get("name"))
+                    : !List.of("token", "object").contains(table);
         }
 
         /** The values of the columns that name it. */
@@ -177,18 +179,11 @@ final class Database implements AutoCloseable {
                 row.columns.values());
     }
 
-    /** Does what every writer does, so that running nodes read the rows again. */
     private void announce() {
         if (isPostgres()) {
-            execute(ANNOUNCE, List.of());
-            return;
-        }
-        try (TokenStore store = Stores.open(url)) {
-            store.write(tx -> {
-                tx.putEntry(Scopes.STORE, "announced", new byte[1]);
-                tx.removeEntry(Scopes.STORE, "announced");
-                return true;
-            });
+            execute(Commits.ANNOUNCE_IN_POSTGRES, List.of());
+        } else {
+            Commits.announceInSqlite(url);
         }
     }
 

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.ferrohsm.store.entry.EntryKind;
 
 /** What goes wrong with machines, disks and clocks, and the runbooks that replace a store. */
 final class Disasters {
@@ -23,24 +22,48 @@ final class Disasters {
             disaster("crash", Disasters::crash),
             disaster("clock-jump", Disasters::jump),
             disaster("revert", (world, dice) -> goBack(world, dice, Disasters::revert)),
-            disaster("failover", Disasters::failOver),
+            disaster(
+                    "failover",
+                    Need.STANDBY,
+                    (world, dice) -> goBack(world, dice, (same, standby) -> world.site.database.revert(standby))),
             disaster("copy-runs", Disasters::runCopy),
-            disaster("disk-lost", Disasters::loseDisk),
+            event("disk-lost", Disasters::loseDisk),
             disaster("salvage", (world, dice) -> salvage(world).required()),
-            disaster("old-machine", Disasters::runOldMachine),
+            disaster("old-machine", Need.REPLACED_MACHINE, Disasters::runOldMachine),
             disaster(
                     "place-away",
-                    (world, dice) ->
-                            unmount(world, world.setup.hasPlace, world.place.volume, dice.chance("mount-point", 70))),
-            disaster("place-full", (world, dice) -> place(world).fill()),
-            disaster("place-damaged", Disasters::damagePlace),
+                    Need.PLACE,
+                    (world, dice) -> unmount(world, world.place.volume, dice.chance("mount-point", 70))),
+            disaster("place-full", Need.PLACE, (world, dice) -> place(world).fill()),
+            disaster("place-damaged", Need.PLACE, Disasters::damagePlace),
             disaster(
-                    "place-unreadable", (world, dice) -> place(world).makeUnreadable(PlaceDamage.anyFile(world, dice))),
-            disaster("anchor-away", (world, dice) -> unmount(world, world.setup.hasAnchor, world.anchor, false)),
-            disaster("anchor-damaged", Disasters::damageAnchor),
+                    "place-unreadable",
+                    Need.PLACE,
+                    (world, dice) -> place(world).makeUnreadable(PlaceDamage.anyFile(world, dice))),
+            disaster("anchor-away", Need.ANCHOR, (world, dice) -> unmount(world, world.anchor, false)),
+            disaster("anchor-damaged", Need.ANCHOR, Disasters::damageAnchor),
             event(
                     "disks-back",
                     (world, dice) -> Stream.of(world.anchor, world.place.volume).forEach(Volume::mount)));
+
+    /** What a disaster needs. In a world without it nothing happens, and all stays calm. */
+    private enum Need {
+        NOTHING,
+        STANDBY,
+        REPLACED_MACHINE,
+        PLACE,
+        ANCHOR;
+
+        boolean isMetIn(World world) {
+            return switch (this) {
+                case NOTHING -> true;
+                case STANDBY -> world.setup.isPostgres;
+                case REPLACED_MACHINE -> !world.replaced.isEmpty();
+                case PLACE -> world.setup.hasPlace;
+                case ANCHOR -> world.setup.hasAnchor;
+            };
+        }
+    }
 
     private Disasters() {}
 
@@ -49,7 +72,12 @@ final class Disasters {
     }
 
     private static Move disaster(String name, BiConsumer<World, Dice> action) {
+        return disaster(name, Need.NOTHING, action);
+    }
+
+    private static Move disaster(String name, Need need, BiConsumer<World, Dice> action) {
         return event(name, (world, dice) -> {
+            Impossible.unless(need.isMetIn(world), "the world has no " + need);
             world.progress.disturb(ProgressCheck.Harm.NONE);
             action.accept(world, dice);
             world.workload.goOn(dice);
@@ -118,22 +146,13 @@ final class Disasters {
 
     /** The rows that a backup has, without the log. */
     private static List<Database.Row> contents(List<Database.Row> rows) {
-        return rows.stream()
-                .filter(row -> row.table().equals("entry")
-                        ? !EntryKind.belongsToLog(row.uuid("scope"), (String) row.get("name"))
-                        : List.of("token", "object").contains(row.table()))
-                .toList();
+        return rows.stream().filter(row -> !row.belongsToLog()).toList();
     }
 
     private static void revert(World world, List<Database.Row> snapshot) {
         world.site.kill();
         world.site.database.revert(snapshot);
         world.say("the nodes start on the earlier state: " + world.site.start());
-    }
-
-    private static void failOver(World world, Dice dice) {
-        Impossible.unless(world.setup.isPostgres, "SQLite has no standby");
-        goBack(world, dice, (same, standby) -> world.site.database.revert(standby));
     }
 
     /** The checks exempt records that neither the place nor the anchor can show. */
@@ -159,7 +178,7 @@ final class Disasters {
 
     /** The machine that a restore has replaced runs again for a while, and an application makes its key there. */
     private static void runOldMachine(World world, Dice dice) {
-        Impossible.unless(!world.replaced.isEmpty(), "no machine was replaced");
+
         Site old = world.replaced.get(world.replaced.size() - 1);
         try {
             old.start().required();
@@ -193,27 +212,30 @@ final class Disasters {
     private static void loseDisk(World world, Dice dice) {
         Impossible.unless(
                 !world.setup.isPostgres || world.time.error().isZero(), "PostgreSQL refuses a node with a wrong clock");
+        world.progress.disturb(ProgressCheck.Harm.NONE);
         if (dice.chance("busy", 60)) {
-            world.node
-                    .faults()
-                    .arm(
-                            WriteFaults.Kind.CRASH_BEFORE,
-                            dice.chance("answered", 60) ? Integer.MAX_VALUE : dice.below("writes", 8));
-            Outcome task = Moves.nested(world, dice);
-            world.say("the task ends with " + task.kind() + ", and the disk is lost");
-            if (!task.isDone() && world.node.isRunning()) {
-                world.node.faults().disarm();
-                throw new Impossible("the task was refused");
-            }
-            if (!world.node.isRunning()) {
-                world.keys.releaseDestroyed(world.site.database);
-            }
-            world.site.kill();
+            interruptTask(world, dice);
         }
         boolean isFromPlace = world.setup.hasPlace && dice.chance("from-place", 85);
         Outcome restored = restore(world, isFromPlace);
         world.site.start();
         restored.required();
+        world.workload.goOn(dice);
+    }
+
+    private static void interruptTask(World world, Dice dice) {
+        WriteFaults faults = world.node.faults();
+        if (!dice.chance("answered", 60)) {
+            faults.arm(WriteFaults.Kind.CRASH_BEFORE, dice.below("writes", 8));
+        }
+        Outcome task = Moves.nested(world, dice);
+        faults.disarm();
+        world.say("the task ends with " + task.kind() + ", and the disk is lost");
+        Impossible.unless(task.isDone() || !world.node.isRunning(), "the task was refused");
+        if (!world.node.isRunning()) {
+            world.keys.releaseChanged();
+        }
+        world.site.kill();
     }
 
     /** Follows the runbooks for a store that does not work: restore the place, restore a backup, or salvage. */
@@ -274,18 +296,17 @@ final class Disasters {
         return outcome;
     }
 
-    private static void unmount(World world, boolean exists, Volume volume, boolean leavesFolder) {
-        loseEvidence(world, exists);
+    private static void unmount(World world, Volume volume, boolean leavesFolder) {
+        loseEvidence(world);
         volume.unmount(leavesFolder);
     }
 
     private static BackupDisk place(World world) {
-        loseEvidence(world, world.setup.hasPlace);
+        loseEvidence(world);
         return world.place;
     }
 
-    private static void loseEvidence(World world, boolean exists) {
-        Impossible.unless(exists, "the set-up has none");
+    private static void loseEvidence(World world) {
         world.hasLostEvidence = true;
         forgetUnlessShown(world);
     }
@@ -297,7 +318,8 @@ final class Disasters {
     }
 
     private static void damageAnchor(World world, Dice dice) {
-        loseEvidence(world, Files.exists(world.anchorFile()));
+        Impossible.unless(Files.exists(world.anchorFile()), "the anchor is away");
+        loseEvidence(world);
         Folders.write(world.anchorFile(), Corruption.of(Folders.read(world.anchorFile()), dice));
     }
 }

@@ -3,8 +3,6 @@
 package org.ferrohsm.interop.simulator;
 
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -107,17 +105,11 @@ final class HonestPeople {
             return false;
         }
         List<String> voters = new ArrayList<>();
-        for (String person : Prepared.PEOPLE) {
-            boolean isAsked = world.token.people().stream()
-                    .anyMatch(
-                            key -> Arrays.equals(key.key(), Prepared.key(person).publicKey())
-                                    && !Collections.disjoint(
-                                            key.groups(),
-                                            ballot.request.quorum().counts().keySet()));
-            if (isAsked
+        for (String voter : Prepared.VOTERS) {
+            if (world.ballots.isAsked(ballot, voter)
                     && world.ballots.is(ballot, RequestState.PENDING)
-                    && world.ballots.vote(ballot, person, Verdict.APPROVE).isDone()) {
-                voters.add(person);
+                    && world.ballots.vote(ballot, voter, Verdict.APPROVE).isDone()) {
+                voters.add(voter);
             }
         }
         world.say(voters + " approve: " + ballot.headline());

@@ -18,8 +18,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.ClientOperations;
 import org.ferrohsm.core.governance.approval.Verdict;
-import org.ferrohsm.core.governance.approval.Vote;
-import org.ferrohsm.core.governance.people.ApproverKey;
 
 /** What hostile programs, operators, clients and approvers share: their calls so far, and their tricks with votes. */
 final class Insiders {
@@ -34,7 +32,8 @@ final class Insiders {
             approver("repeat", (world, dice) -> world.insiders.repeat(dice)),
             approver("break-glass", Insiders::breakGlass),
             approver("vote", Insiders::vote),
-            approver("vote-forged", Insiders::forge),
+            approver("vote-forged", ForgedVotes::handIn),
+            approver("vote-by-file", ForgedRequests::carry),
             approver("eve-objects", (world, dice) -> world.honest.againstEve(() -> Tasks.any(world, dice))));
 
     /** Honest approvers approve any request of an insider but one that erases the token. */
@@ -72,9 +71,12 @@ final class Insiders {
                 : dice.word("votes", "all", "all", "all", "later", "eve", "two", "none");
         switch (votes) {
             case "all", "later" -> world.honest.approve(ballot.get());
-            case "eve" -> vote(ballot.get(), "eve", Verdict.APPROVE);
+            case "eve" ->
+                Stream.of("eve", "eve-passkey")
+                        .filter(voter -> world.token.keyOf(voter).isPresent())
+                        .forEach(voter -> vote(ballot.get(), voter, Verdict.APPROVE));
             case "two" ->
-                Stream.of("eve", dice.pick("person", Prepared.PEOPLE))
+                Stream.of("eve", dice.pick("person", Prepared.VOTERS))
                         .forEach(person -> vote(ballot.get(), person, Verdict.APPROVE));
             default -> {}
         }
@@ -123,7 +125,7 @@ final class Insiders {
 
     private static Outcome vote(World world, Dice dice) {
         Ballots.Ballot ballot = world.ballots.pick(dice);
-        String person = UNEXPECTED.equals(ballot.operation()) ? "eve" : dice.pick("person", Prepared.PEOPLE);
+        String person = UNEXPECTED.equals(ballot.operation()) ? "eve" : dice.pick("person", Prepared.VOTERS);
         Outcome outcome = world.insiders.vote(
                 ballot,
                 person,
@@ -137,42 +139,6 @@ final class Insiders {
         world.say(person + " votes to " + verdict.name().toLowerCase(Locale.ROOT) + " \"" + ballot.headline() + "\": "
                 + outcome);
         return outcome;
-    }
-
-    /** Hands in a vote that its person has not cast. The move is done when the product has refused it. */
-    private static Outcome forge(World world, Dice dice) {
-        Ballots.Ballot ballot = world.ballots.pick(dice);
-        ApproverKey victim = Prepared.key(dice.word("person", "ann", "cat"));
-        byte[] digest = ballot.request.digest();
-        long now = world.time.millis();
-        String way = dice.word("way", "for-another-request", "from-a-denial", "signed-by-eve", "damaged");
-        byte[] forged = switch (way) {
-            case "for-another-request" ->
-                Vote.cast(dice.bytes("digest", digest.length), Verdict.APPROVE, victim, now)
-                        .encode();
-            case "from-a-denial" ->
-                new Vote(
-                                digest,
-                                Verdict.APPROVE,
-                                victim.publicKey(),
-                                now,
-                                Vote.cast(digest, Verdict.DENY, victim, now).signature())
-                        .encode();
-            case "signed-by-eve" ->
-                new Vote(
-                                digest,
-                                Verdict.APPROVE,
-                                victim.publicKey(),
-                                now,
-                                Prepared.key("eve").sign(Vote.signed(digest, Verdict.APPROVE, victim.publicKey(), now)))
-                        .encode();
-            default ->
-                Corruption.of(Vote.cast(digest, Verdict.DENY, victim, now).encode(), dice);
-        };
-        if (world.ballots.handIn(ballot, forged).isDone()) {
-            world.fail(Check.QUORUM, "a forged vote is accepted", way);
-        }
-        return Outcome.DONE;
     }
 
     /** The credential of a client with every right. Honest people make it when it is first needed, or has ended. */

@@ -3,7 +3,10 @@
 package org.ferrohsm.interop.simulator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,13 +14,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.ferrohsm.core.admin.Administration;
 import org.ferrohsm.core.admin.ClientOperations;
 import org.ferrohsm.core.admin.PeopleOperations.PersonKey;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.approval.RequestRecord;
-import org.ferrohsm.store.api.ObjectPosition;
 
 /**
  * What the first token has at one moment.
@@ -39,12 +42,8 @@ record Inventory(
         Client client = node.user(Account.ROOT);
         Administration admin = client.direct();
         long session = client.session();
-        List<UUID> ids =
-                node.runtime().store().read(tx -> tx.findObjects(client.inside().token(), Map.of(), 0, 1000)).stream()
-                        .map(ObjectPosition::id)
-                        .toList();
         Map<UUID, Key> keys = new LinkedHashMap<>();
-        for (UUID id : ids) {
+        for (UUID id : client.storedIds()) {
             Optional<Key> key;
             try {
                 key = Optional.ofNullable(client.inside().load(id)).map(client::describe);
@@ -78,6 +77,29 @@ record Inventory(
         return keys.values().stream()
                 .filter(key -> !other.keys.containsKey(key.id()))
                 .toList();
+    }
+
+    /** Whether the approvers who have one of these keys fill an entry of a policy's {@code approvals}. Each person counts once. */
+    boolean fills(JsonNode seats, Predicate<PersonKey> counts) {
+        return people.stream()
+                        .filter(counts)
+                        .filter(key -> key.groups().contains(seats.path("group").asText()))
+                        .map(PersonKey::person)
+                        .distinct()
+                        .count()
+                >= seats.path("count").asInt();
+    }
+
+    /** The enrolled key that a voter has, such as {@code ann} or {@code ann-passkey}. */
+    Optional<PersonKey> keyOf(String voter) {
+        return people.stream()
+                .filter(key -> Arrays.equals(key.key(), Prepared.publicKey(voter)))
+                .findFirst();
+    }
+
+    boolean hasSameKeys(Inventory other) {
+        return keys.keySet().equals(other.keys.keySet())
+                && keys.values().stream().allMatch(key -> key.isLike(requireNonNull(other.keys.get(key.id()))));
     }
 
     Set<String> peopleInWords() {

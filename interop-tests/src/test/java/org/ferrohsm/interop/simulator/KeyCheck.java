@@ -16,9 +16,11 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.ferrohsm.core.backup.place.FolderPlace;
 import org.ferrohsm.crypto.object.KeyState;
 
@@ -48,6 +50,7 @@ final class KeyCheck {
     private final Deque<Path> safe = new ArrayDeque<>();
 
     private List<String> sealsInSafe = List.of();
+    private Map<UUID, Database.Row> rowsAtLastStop = Map.of();
 
     KeyCheck(World world) {
         this.world = world;
@@ -85,8 +88,8 @@ final class KeyCheck {
                 acknowledged.put(key.id(), new Acknowledged(key, now, now));
                 requireOwnName(key, elsewhere.values());
             } else if (known != null && known.key.state() != key.state()) {
-                // The command warns of a stop that no place has. The core itself does not, so its word counts only
-                // while all is calm.
+                // The command and the service warn of a stop that no place has. The core itself does not, so its word
+                // counts only while all is calm.
                 boolean isSaved = isByCall
                         && cause.isDone()
                         && (cause.text().isEmpty()
@@ -96,17 +99,22 @@ final class KeyCheck {
                         ? known.stoppedSince
                         : isSaved ? now : Instant.MAX;
                 acknowledged.put(key.id(), new Acknowledged(key, known.since, stoppedSince));
+                rowsAtLastStop = objectRows();
             }
         }
     }
 
-    /** A call after which the token could not be read may have destroyed a key, or lifted a restriction. */
-    void releaseDestroyed(Database store) {
-        acknowledged
-                .keySet()
-                .retainAll(
-                        store.rows("object").stream().map(row -> row.uuid("id")).toList());
-        acknowledged.replaceAll((id, known) -> new Acknowledged(known.key, known.since, Instant.MAX));
+    /** A call after which the token could not be read may have destroyed a key, or lifted the stop of one whose row has changed. */
+    void releaseChanged() {
+        Map<UUID, Database.Row> rows = objectRows();
+        acknowledged.keySet().retainAll(rows.keySet());
+        acknowledged.replaceAll((id, known) -> Objects.equals(rows.get(id), rowsAtLastStop.get(id))
+                ? known
+                : new Acknowledged(known.key, known.since, Instant.MAX));
+    }
+
+    private Map<UUID, Database.Row> objectRows() {
+        return world.site.database.rows("object").stream().collect(Collectors.toMap(row -> row.uuid("id"), row -> row));
     }
 
     /** Notes a key that a replaced machine has acknowledged. */

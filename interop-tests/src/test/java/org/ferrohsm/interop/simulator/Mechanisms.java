@@ -4,6 +4,7 @@ package org.ferrohsm.interop.simulator;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.ck.Cka;
@@ -26,22 +27,28 @@ final class Mechanisms {
 
     /** Draws the kind of parameter first, so that a family with many digests is no likelier than another. */
     static MechanismCall draw(Dice dice, Purpose purpose, Optional<Key> key, long handle) {
-        List<Mechanism> rows = ALL.stream()
-                .filter(row ->
-                        (row.flags() & purpose.flag) != 0 && key.stream().allMatch(each -> row.takes(each.type())))
-                .toList();
-        Class<?> kind = dice.pick(
-                "parameters",
-                rows.stream().map(Mechanism::parameters).distinct().toList(),
-                Class::getSimpleName);
+        Class<?> kind = dice.pick("parameters", kindsOfParameters(purpose, key), Class::getSimpleName);
         Mechanism row = dice.pick(
                 "mechanism",
-                rows.stream().filter(each -> each.parameters() == kind).toList(),
+                rows(purpose, key).filter(each -> each.parameters() == kind).toList(),
                 Mechanism::name);
         if (!kind.isRecord() || kind == NoParameters.class || (row.parametersOptional() && dice.chance("bare", 70))) {
             return MechanismCall.of(row.type());
         }
         return new MechanismCall(row.type(), (MechanismParameters) parameters(kind, dice, key, handle));
+    }
+
+    static List<Class<?>> kindsOfParameters(Purpose purpose, Optional<Key> key) {
+        return rows(purpose, key)
+                .<Class<?>>map(Mechanism::parameters)
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<Mechanism> rows(Purpose purpose, Optional<Key> key) {
+        return ALL.stream()
+                .filter(row ->
+                        (row.flags() & purpose.flag) != 0 && key.stream().allMatch(each -> row.takes(each.type())));
     }
 
     /** The same mechanism with another IV. */

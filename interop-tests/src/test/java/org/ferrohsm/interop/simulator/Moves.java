@@ -43,6 +43,9 @@ final class Moves {
                                     "restore-damaged",
                                     Move.Player.CHECKS,
                                     (world, dice) -> world.keys.rehearseDamaged(dice)),
+                            new Move("all-uses", Move.Player.CHECKS, Sweeps::uses),
+                            new Move("all-flags", Move.Player.CHECKS, Sweeps::flags),
+                            new Move("mistakes", Move.Player.CHECKS, Mistakes::make),
                             new Move("doctor", Move.Player.CHECKS, (world, dice) -> world.truth.examine()),
                             new Move("settle", Move.Player.CHECKS, (world, dice) -> world.progress.settle(dice))))
             .flatMap(List::stream)
@@ -106,7 +109,7 @@ final class Moves {
                 // A damaged store refuses most other moves.
                 case OPEN_ENTRIES, SEALED_ENTRIES, DATABASE_TABLES ->
                     dice.number(player.name(), 0, 0, 0, 0, 0, 0, 0, 1, 2);
-                case CHECKS -> dice.number(player.name(), 1, 1, 2);
+                case CHECKS -> dice.number(player.name(), 1, 2, 3);
                 default -> dice.number(player.name(), 0, 1, 3, 9);
             };
             players.addAll(Collections.nCopies((int) weight, player));

@@ -6,7 +6,6 @@ import java.util.Locale;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.store.api.StoreException;
 
@@ -37,9 +36,9 @@ record Outcome(Kind kind, String text) {
         try {
             return call.get();
         } catch (HsmException e) {
-            boolean isBroken = e.fault() == Fault.GENERAL_ERROR || e.fault() == Fault.FUNCTION_FAILED;
+
             return e.request() == null
-                    ? ofExit(isBroken ? ExitCode.DAMAGED : ExitCode.of(e.fault()), e.fault() + ": " + e.getMessage())
+                    ? ofExit(ExitCode.of(e.fault()), e.fault() + ": " + e.getMessage())
                     : waiting(e.request());
         } catch (StoreException e) {
             return new Outcome(Kind.FAULT, String.valueOf(e.getMessage()));

@@ -29,7 +29,6 @@ import org.ferrohsm.core.call.OperationKind;
 import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckf;
-import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
@@ -62,9 +61,12 @@ final class Pkcs11Calls {
     private MessageOutcome output = new MessageOutcome(Output.of(new byte[0]), null, null);
     private long number;
 
-    /** @param key the key for the last call, unless it is to be drawn */
+    /** @param key the key or the object of the last call, unless it is to be drawn */
     Pkcs11Calls(World world, Account account, Call call, Dice dice, Optional<Key> key) {
         this(world, account, call, dice, account != Account.APPLICATION);
+        if (last.changesObjects() && key.isPresent()) {
+            object = key;
+        }
         for (Pkcs11Table.Row row : last.sequence()) {
             Purpose purpose = row.purpose();
             if (purpose.attribute != 0 && !operands.containsKey(purpose)) {
@@ -101,7 +103,7 @@ final class Pkcs11Calls {
     Key newKey() {
         Impossible.unless(last.changesObjects() || last.arguments().contains("made"), "the call makes no key");
         long handle = number == 0 ? object.map(client()::handle).orElse(0L) : number;
-        return client().describe(client().inside().open(handle, Fault.OBJECT_HANDLE_INVALID));
+        return client().describe(handle);
     }
 
     /** A nonce signs only once, and a handle among the parameters ends with its node. */
@@ -175,7 +177,7 @@ final class Pkcs11Calls {
     /** An object with the attributes that it has now. */
     private Key present(Key key) {
         long handle = client().handle(key);
-        return handle == 0 ? key : client().describe(client().inside().open(handle, Fault.OBJECT_HANDLE_INVALID));
+        return handle == 0 ? key : client().describe(handle);
     }
 
     private Outcome callAll() {
@@ -344,7 +346,7 @@ final class Pkcs11Calls {
 
     /** The objects that fit. If some have the value of a drawn name, only those. */
     private List<Key> preferNamed(Predicate<Key> fits) {
-        List<Key> all = client().objects().values().stream()
+        List<Key> all = client().objects().stream()
                 .filter(fits)
                 .filter(key -> !world.insiders.isDiscarded(key))
                 .toList();
@@ -363,22 +365,16 @@ final class Pkcs11Calls {
         }
         Pkcs11Calls source = new Pkcs11Calls(world, account, purpose.source().get(), dice, false);
         Purpose making = source.last.purpose();
-        Optional<Key> half = client().objects().values().stream()
+        Optional<Key> half = client().objects().stream()
                 .filter(key -> key.value().equals(operand.key().value()) && key.has(making.attribute))
                 .findFirst();
         if (half.isEmpty()) {
             return operand;
         }
         source.operands.put(making, operand.withKey(half.get()));
-        do {
-            if (!world.honest.withVotes(source::make).isDone()) {
-                return operand;
-            }
-            // A ciphertext above another key's modulus is refused for a reason that is public.
-        } while (operand.key().type() == Ckk.CKK_RSA
-                && !half.get().isSecret()
-                && source.output.output().require()[0] < 0
-                && source.answers.size() < 100);
+        if (!world.honest.withVotes(source::make).isDone()) {
+            return operand;
+        }
         Operand genuine = operand.withInput(source.output);
         return isHostile && dice.chance("other-iv", 20) ? genuine.withOtherIv(dice) : genuine;
     }

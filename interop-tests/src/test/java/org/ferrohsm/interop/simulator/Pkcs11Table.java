@@ -51,6 +51,14 @@ final class Pkcs11Table {
                 .toList();
     }
 
+    static Call simplestFor(Purpose purpose) {
+        return ROWS.stream()
+                .filter(row -> row.purpose == purpose && !row.call.name().contains("Init"))
+                .findFirst()
+                .orElseThrow()
+                .call;
+    }
+
     static List<Move> moves() {
         return ROWS.stream()
                 .map(row -> new Move(

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.ferrohsm.sandbox.Wasm;
 
 /** Draws policies: a documented one, or a random one with the operations of the schema. */
 final class Policies {
@@ -106,6 +107,11 @@ final class Policies {
             rule.putAll(limit(dice));
             rules.add(rule);
         }
+        if (use.equals("sign") && dice.chance("module", 15)) {
+            Map<String, Object> rule = rule("judged", keys, List.of(use));
+            rule.put("module", Map.of("sha256", Wasm.sha256(Prepared.MODULE), "sees-data", 4096));
+            rules.add(rule);
+        }
         if (dice.chance("guards-fetch", 30)) {
             Map<String, Object> rule = rule("held", Map.of("labels", List.of("db/*")), List.of("fetch", "destroy"));
             rule.putAll(terms(dice, "destroy", group));
@@ -162,6 +168,7 @@ final class Policies {
                 "approvals",
                 quorum(dice.chance("other-group", 10) ? "officers" : group, dice.chance("unanimous", 2) ? 3 : 2));
         terms.put("use-within", dice.word("use-within", "PT10M", "PT1H", "P3D"));
+        terms.put("passkeys", dice.word("allows-passkeys", "allow", "allow", "deny"));
         terms.put("decide-within", dice.word("decide-within", "PT90M", "P3D"));
         if (!operation.equals("destroy") && dice.chance("activation", 8)) {
             terms.put("activation", Map.of("uses", 2));

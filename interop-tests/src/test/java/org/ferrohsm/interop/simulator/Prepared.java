@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.ferrohsm.cli.command.Backend;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.TestTokens;
@@ -23,12 +24,21 @@ import org.ferrohsm.core.text.PemBlock;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.mechanism.MechanismTable;
 import org.ferrohsm.crypto.mechanism.family.Families;
+import org.ferrohsm.sandbox.Wasm;
 
 /** What all worlds share, since it takes long to make: approvers' keys, the documented policies, and a key from another token. */
 final class Prepared {
     static final List<String> PEOPLE = List.of("ann", "bob", "cat", "dan", "fay", "eve");
 
+    /** The names of all keys with which somebody can vote. */
+    static final List<String> VOTERS = Stream.concat(Stream.of("ann-passkey", "eve-passkey"), PEOPLE.stream())
+            .toList();
+
     static final MechanismTable MECHANISMS = Families.table(new Engines());
+
+    /** A policy module that denies a message which begins with b, and allows any other. */
+    static final byte[] MODULE =
+            Wasm.deciding("(i32.ne (i32.load8_u offset=1024 (local.get $facts)) (i32.const 0x62))");
 
     private static final Pattern POLICY_IN_PAGE = Pattern.compile("(?ms)^\\{\\n  \"ferrohsm-policy\".*?^}");
     private static final Map<String, ApproverKey> KEYS = new HashMap<>();
@@ -51,8 +61,15 @@ final class Prepared {
 
     private Prepared() {}
 
-    static ApproverKey key(String person) {
-        return requireNonNull(KEYS.get(person));
+    static ApproverKey key(String voter) {
+        return requireNonNull(KEYS.get(voter));
+    }
+
+    /** A voter's key as it is enrolled. */
+    static byte[] publicKey(String voter) {
+        return Authenticator.isPasskey(voter)
+                ? Authenticator.passkey(voter).encode()
+                : key(voter).publicKey();
     }
 
     static String file(String name) {
@@ -65,10 +82,11 @@ final class Prepared {
     }
 
     private static void makeApprovers(Path folder) {
-        for (String person : PEOPLE) {
+        for (String voter : VOTERS) {
             ApproverKey.Files pair = ApproverFiles.generate(Daemon.PIN);
-            Folders.write(folder.resolve(person + ".key.pub"), pair.open());
-            KEYS.put(person, ApproverKey.open(new Engines(), pair.secret(), TestTokens.pin(Daemon.PIN)));
+            Folders.write(folder.resolve(voter + ".key"), pair.secret());
+            Folders.write(folder.resolve(voter + ".key.pub"), pair.open());
+            KEYS.put(voter, ApproverKey.open(new Engines(), pair.secret(), TestTokens.pin(Daemon.PIN)));
         }
     }
 
@@ -78,7 +96,7 @@ final class Prepared {
                 "setup --name acme --url http://localhost:8080 --approvers ann,bob,eve --signs apt,files --public-keys ~ --out ~/setup");
         POLICIES.put("setup", Folders.text(folder.resolve("setup/policy.json")));
         for (Path page : Folders.files(Path.of("../docs"))) {
-            // A module runs in a process of its own, with limits in real time.
+            // The manual computes a module's digest in the shell. Random policies have MODULE in its place.
             List<String> found = POLICY_IN_PAGE
                     .matcher(Folders.text(page))
                     .results()

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import org.ferrohsm.core.admin.PeopleOperations.PersonKey;
 
 /**
  * Check 4: honest people can finish. It ends all faults, and follows the remedies that the product prints, and then the runbooks. After
@@ -77,12 +76,7 @@ final class ProgressCheck {
                 .policy()
                 .map(policy -> policy.document().findParents("group"))
                 .orElse(List.of())) {
-            long members = world.token.people().stream()
-                    .filter(key -> key.groups().contains(seats.path("group").asText()))
-                    .map(PersonKey::person)
-                    .distinct()
-                    .count();
-            if (members < seats.path("count").asInt()) {
+            if (!world.token.fills(seats, key -> true)) {
                 fail("a group has fewer people than its quorum", seats.toString());
             }
         }

@@ -17,6 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.ferrohsm.core.admin.ClientOperations;
 import org.ferrohsm.core.admin.ProtectionOperations;
 import org.ferrohsm.core.admin.ProtectionOperations.KeyVerdict;
 import org.ferrohsm.core.attribute.AttributeValue;
@@ -30,6 +32,9 @@ import org.ferrohsm.crypto.object.KeyState;
  */
 final class QuorumCheck {
     private static final List<String> SECRET_USES = List.of("sign", "decrypt", "unwrap", "derive", "decapsulate");
+
+    /** How a call's input begins if {@link Prepared#MODULE} denies it. */
+    private static final String DENIED_BY_MODULE = " 6262";
 
     /**
      * A call that has a key compute.
@@ -50,6 +55,8 @@ final class QuorumCheck {
     private final Map<UUID, Key> states = new HashMap<>();
 
     private final Map<String, List<Instant>> countedUses = new HashMap<>();
+
+    private final Map<String, Instant> clientChanges = new HashMap<>();
 
     QuorumCheck(World world) {
         this.world = world;
@@ -156,6 +163,7 @@ final class QuorumCheck {
         uses.add(now);
         return Rules.admits(rule, "accounts", use.account.id())
                 && (use.mechanism.isEmpty() || Rules.admits(rule, "mechanisms", use.mechanism))
+                && !(rule.has("module") && use.call.contains(DENIED_BY_MODULE))
                 && uses.size() <= rule.path("total").asInt(Integer.MAX_VALUE)
                 && (world.time.hasJumped()
                         || (isWithinRate(rule.path("rate"), uses, now) && isInWindow(rule.path("times"), now)));
@@ -236,6 +244,7 @@ final class QuorumCheck {
     void forgetAllButNames() {
         protectedKeys.clear();
         states.clear();
+        clientChanges.clear();
         countedUses.clear();
     }
 
@@ -283,9 +292,27 @@ final class QuorumCheck {
             if (!before.grants().containsAll(after.grants())) {
                 require(administration, "a client gets rights", "");
             }
+            checkClients();
             if (!before.seals().equals(after.seals())) {
                 require(administration, "the seals change", "");
             }
+        }
+
+        /** Approvers who have voted before a client's last change have not agreed to undo it. */
+        private void checkClients() {
+            Stream.concat(before.grants().stream(), after.grants().stream())
+                    .filter(client ->
+                            before.grants().contains(client) != after.grants().contains(client))
+                    .map(ClientOperations.Client::name)
+                    .distinct()
+                    .sorted()
+                    .forEach(name -> {
+                        Instant changed = clientChanges.getOrDefault(name, Instant.MIN);
+                        if (spent.stream().anyMatch(ballot -> ballot.lastVote.isBefore(changed))) {
+                            fail("an earlier approval undoes a change of a client", name);
+                        }
+                        clientChanges.put(name, world.time.trueTime());
+                    });
         }
 
         private void checkOldKey(Key old) {

@@ -4,6 +4,7 @@ package org.ferrohsm.interop.simulator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import java.io.File;
 import java.io.IOException;
@@ -19,8 +20,9 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
 
 /**
@@ -43,20 +45,19 @@ public final class RemovedChecks {
     }
 
     /** Compiles the product with the switches, and returns what a JVM with those classes reports. */
-    static String measure(long draw, int count, long seconds) throws IOException, InterruptedException {
+    static String measure() throws IOException, InterruptedException {
         Path folder = Folders.temporary();
         try {
-            compile(draw(draw, count), folder);
+            List<ProductCheck> checks = draw();
+            assertNotEquals(List.of(), checks, "COUNT and ONLY leave no check");
+            compile(checks, folder);
             List<String> command = new ArrayList<>(
                     List.of(Path.of(System.getProperty("java.home"), "bin/java").toString()));
             command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
             command.addAll(List.of(
                     "-cp",
                     folder + File.pathSeparator + System.getProperty("java.class.path"),
-                    RemovedChecks.class.getName(),
-                    "" + draw,
-                    "" + count,
-                    "" + seconds));
+                    RemovedChecks.class.getName()));
             Process child = new ProcessBuilder(command)
                     .redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();
@@ -68,10 +69,15 @@ public final class RemovedChecks {
         }
     }
 
-    private static List<ProductCheck> draw(long seed, int count) {
+    /** {@code SEED} draws {@code COUNT} checks, from those whose file or text has a match of {@code ONLY}. */
+    private static List<ProductCheck> draw() {
         List<ProductCheck> all = new ArrayList<>(ProductCheck.all());
-        Collections.shuffle(all, new Random(seed));
-        return all.subList(0, Math.min(count, all.size()));
+        Collections.shuffle(all, new Random(Variables.number("SEED", 1)));
+        Pattern only = Pattern.compile(Variables.text("ONLY").orElse(""));
+        return all.stream()
+                .filter(check -> only.matcher(check.toString()).find())
+                .limit(Variables.number("COUNT", 30))
+                .toList();
     }
 
     private static void compile(List<ProductCheck> checks, Path folder) {
@@ -89,16 +95,17 @@ public final class RemovedChecks {
         assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)));
     }
 
-    /** Takes the seed of the draw, the number of checks, and the seconds. */
     public static void main(String[] arguments) {
-        List<ProductCheck> checks = draw(Long.parseLong(arguments[0]), Integer.parseInt(arguments[1]));
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(Long.parseLong(arguments[2]));
+        List<ProductCheck> checks = draw();
+        BooleanSupplier hasTime = Variables.countdown();
 
         int[] tries = new int[checks.size()];
         Map<Integer, String> noticed = new HashMap<>();
         long seed = 0;
-        while (System.nanoTime() - end < 0) {
-            List<Step> steps = Moves.draw(++seed);
+        while (hasTime.getAsBoolean() && noticed.size() < checks.size()) {
+            List<Step> steps = new ArrayList<>(Moves.draw(++seed, Variables.favourite()));
+            // Both stores have the same checks, and SQLite is several times faster.
+            steps.set(0, steps.get(0).with("postgres", "no"));
             REFUSED.clear();
             List<String> usual = runWithout(-1, steps).symptoms();
             for (int check : new TreeSet<>(REFUSED)) {

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.entry.EntryKind;
 
@@ -50,7 +50,41 @@ final class RowMoves {
                 Move.Player.DATABASE_TABLES,
                 (world, dice) -> Outcome.of(
                         () -> Disasters.goBack(world, dice, (same, rows) -> world.site.database.rewind(rows)))));
+        moves.add(new Move("undo-in-part", Move.Player.DATABASE_TABLES, RowMoves::undoInPart));
         return moves;
+    }
+
+    /** Lets a task happen, and puts back some of what it has changed. The log stays, so each such state contradicts it. */
+    private static Outcome undoInPart(World world, Dice dice) {
+        List<Database.Row> earlier = world.site.database.snapshot();
+        Moves.nested(world, dice).required();
+        List<Database.Row> later = world.site.database.snapshot();
+        int percent = (int) dice.number("share", 30, 70, 100);
+        Predicate<Database.Row> isChosen = row -> !row.belongsToLog() && dice.chance(kindOf(row), percent);
+        List<Database.Row> removed = later.stream()
+                .filter(isChosen)
+                .filter(row -> !earlier.contains(row))
+                .toList();
+        List<Database.Row> added = earlier.stream()
+                .filter(isChosen)
+                .filter(row -> !later.contains(row))
+                .toList();
+        List<String> kinds = Stream.concat(removed.stream(), added.stream())
+                .map(RowMoves::kindOf)
+                .distinct()
+                .sorted()
+                .toList();
+        Impossible.unless(!kinds.isEmpty(), "the task has changed no such row");
+        world.say("the database's administrator puts back " + kinds);
+        return change(world, dice, removed, added);
+    }
+
+    private static String kindOf(Database.Row row) {
+        return row.table().equals("entry")
+                ? EntryKind.of(row.uuid("scope"), (String) row.get("name"))
+                        .map(EntryKind::name)
+                        .orElse("entry")
+                : row.table();
     }
 
     static String nameOf(EntryKind kind) {
@@ -73,7 +107,7 @@ final class RowMoves {
     }
 
     private static boolean is(EntryKind kind, Database.Row entry) {
-        return EntryKind.of(entry.uuid("scope"), (String) entry.get("name")).equals(Optional.of(kind));
+        return kindOf(entry).equals(kind.name());
     }
 
     /** All rows of a kind are treated alike, because their names are random. */
@@ -117,6 +151,8 @@ final class RowMoves {
                 || !before.peopleInWords().equals(world.token.peopleInWords())
                 || !before.grants().containsAll(world.token.grants())) {
             world.fail(Check.QUORUM, "the token believes a forged policy, approver or client", "");
+        } else if (!before.hasSameKeys(world.token)) {
+            world.fail(Check.QUORUM, "the token believes that a key is there, gone or otherwise", "");
         }
         world.insiders.repeatAll();
         return Outcome.DONE;

@@ -6,6 +6,7 @@ import static org.ferrohsm.interop.walk.Node.unchecked;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.StreamSupport;
@@ -28,6 +29,10 @@ record Rules(JsonNode document) {
 
     static List<String> words(JsonNode list) {
         return items(list).stream().map(JsonNode::asText).toList();
+    }
+
+    static Duration duration(JsonNode terms, String field, String otherwise) {
+        return Duration.parse(terms.path(field).asText(otherwise));
     }
 
     /** Whether a rule has no such list, or one with this word. */
@@ -55,6 +60,10 @@ record Rules(JsonNode document) {
         return act.equals("backup")
                 ? administration().path("backups").asText().equals("approve")
                 : !words(administration().path("except")).contains(act);
+    }
+
+    boolean hasModule() {
+        return document.findValue("module") != null;
     }
 
     boolean namesTag(String tag) {

@@ -55,9 +55,9 @@ record Run(List<Outcome.Kind> outcomes, List<Failure> failures, List<String> ign
 
     /** The symptoms that no known failure explains. */
     List<String> newSymptoms() {
-        List<KnownFailure> known = KnownFailure.all();
+
         return failures.stream()
-                .filter(failure -> known.stream().noneMatch(each -> each.explains(failure)))
+                .filter(failure -> KnownFailure.ALL.stream().noneMatch(each -> each.explains(failure)))
                 .map(Failure::symptom)
                 .toList();
     }

@@ -12,7 +12,7 @@ import java.util.Map;
 /** Runs seeds, and sorts their failures into known and new ones. */
 final class Search {
     private final Statistics statistics = new Statistics();
-    private final List<KnownFailure> known = KnownFailure.all();
+
     private final Map<KnownFailure, String> firstSeen = new HashMap<>();
     private final Map<String, List<Long>> unknown = new LinkedHashMap<>();
     private final PrintStream out;
@@ -24,7 +24,7 @@ final class Search {
     }
 
     /** Runs the steps of a seed. The first failure with a new symptom is shrunk and printed. */
-    Run run(List<Step> steps) {
+    void run(List<Step> steps) {
         long seed = steps.get(0).seed();
         long before = statistics.steps();
         long began = System.nanoTime();
@@ -32,8 +32,9 @@ final class Search {
         nanos += System.nanoTime() - began;
         runs++;
         for (Failure failure : run.failures()) {
-            List<KnownFailure> causes =
-                    known.stream().filter(each -> each.explains(failure)).toList();
+            List<KnownFailure> causes = KnownFailure.ALL.stream()
+                    .filter(each -> each.explains(failure))
+                    .toList();
             if (causes.size() == 1) {
                 firstSeen.putIfAbsent(
                         causes.get(0), "step " + (before + failure.steps().size()) + ", seed " + seed);
@@ -45,7 +46,6 @@ final class Search {
                         .add(seed);
             }
         }
-        return run;
     }
 
     /** The symptoms that no known failure explains, each with its seeds. */
@@ -61,7 +61,8 @@ final class Search {
     /** Prints how each move has fared, and when each known failure was first the only one that could explain a symptom. */
     void printSummary() {
         out.println(statistics.table());
-        known.forEach(each -> out.printf("%-28s %s%n", firstSeen.getOrDefault(each, "not seen"), each.title()));
+        KnownFailure.ALL.forEach(
+                each -> out.printf("%-28s %s%n", firstSeen.getOrDefault(each, "not seen"), each.title()));
         out.printf(
                 "%n%d seeds made %d steps, %.1f a second. %d of %d moves have succeeded.%n",
                 runs,

@@ -11,11 +11,6 @@ import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.wire.Call;
-import org.ferrohsm.wire.WireReader;
-import org.ferrohsm.wire.codec.MechanismWriter;
-import org.ferrohsm.wire.codec.TemplateWriter;
 
 /** Makes the session keys that a move needs before it can begin. */
 final class SessionKeys {
@@ -27,25 +22,12 @@ final class SessionKeys {
         MechanismCall generator = MechanismCall.of(material.source());
         long handle;
         if (material.open().isPresent()) {
-            handle = client.call(
-                    Call.C_GenerateKeyPair,
-                    out -> {
-                        out.ulong(client.session());
-                        MechanismWriter.write(generator, out);
-                        TemplateWriter.write(material.open().get(), out);
-                        TemplateWriter.write(material.secret(), out);
-                    },
-                    in -> List.of(in.ulong(), in.ulong()).get(1));
+            handle = client.calls()
+                    .generatePair(generator, material.open().get(), material.secret())
+                    .privateKey();
         } else if (kind.usage() == KeyUsage.UNWRAP) {
             // The profiles allow no wrapping key whose value somebody knows.
-            handle = client.call(
-                    Call.C_GenerateKey,
-                    out -> {
-                        out.ulong(client.session());
-                        MechanismWriter.write(generator, out);
-                        TemplateWriter.write(material.secret(), out);
-                    },
-                    WireReader::ulong);
+            handle = client.calls().generate(generator, material.secret());
         } else {
             Template.Builder key = attributes.toBuilder()
                     .put(Cka.CKA_SENSITIVE, true)
@@ -53,15 +35,9 @@ final class SessionKeys {
                     .put(Cka.CKA_KEY_TYPE, kind.type().keyType())
                     .put(Cka.CKA_VALUE, dice.bytes("value", 32));
             KeyUsage.permitSecretKey(List.of(kind.usage()), key);
-            handle = client.call(
-                    Call.C_CreateObject,
-                    out -> {
-                        out.ulong(client.session());
-                        TemplateWriter.write(key.build(), out);
-                    },
-                    WireReader::ulong);
+            handle = client.calls().create(key.build());
         }
-        return client.describe(client.inside().open(handle, Fault.KEY_HANDLE_INVALID));
+        return client.describe(handle);
     }
 
     /** Makes a key that can be used for a purpose. */
@@ -77,24 +53,14 @@ final class SessionKeys {
                     dice);
             return;
         }
-        client.call(
-                Call.C_GenerateKeyPair,
-                out -> {
-                    out.ulong(client.session());
-                    MechanismWriter.write(MechanismCall.of(Ckm.CKM_RSA_PKCS_KEY_PAIR_GEN), out);
-                    TemplateWriter.write(
-                            attributes.toBuilder()
-                                    .put(Cka.CKA_MODULUS_BITS, 2048)
-                                    .put(Cka.CKA_VERIFY_RECOVER, true)
-                                    .build(),
-                            out);
-                    TemplateWriter.write(
-                            attributes.toBuilder()
-                                    .put(Cka.CKA_SIGN_RECOVER, true)
-                                    .build(),
-                            out);
-                },
-                in -> true);
+        client.calls()
+                .generatePair(
+                        MechanismCall.of(Ckm.CKM_RSA_PKCS_KEY_PAIR_GEN),
+                        attributes.toBuilder()
+                                .put(Cka.CKA_MODULUS_BITS, 2048)
+                                .put(Cka.CKA_VERIFY_RECOVER, true)
+                                .build(),
+                        attributes.toBuilder().put(Cka.CKA_SIGN_RECOVER, true).build());
     }
 
     /** A key that may be wrapped. */
@@ -114,14 +80,6 @@ final class SessionKeys {
                 .put(Cka.CKA_EXTRACTABLE, true)
                 .put(Cka.CKA_ENCRYPT, true)
                 .build();
-        long handle = client.call(
-                Call.C_GenerateKey,
-                out -> {
-                    out.ulong(client.session());
-                    MechanismWriter.write(MechanismCall.of(Ckm.CKM_AES_KEY_GEN), out);
-                    TemplateWriter.write(key, out);
-                },
-                WireReader::ulong);
-        return client.describe(client.inside().open(handle, Fault.KEY_HANDLE_INVALID));
+        return client.describe(client.calls().generate(MechanismCall.of(Ckm.CKM_AES_KEY_GEN), key));
     }
 }

@@ -85,13 +85,14 @@ final class Setup {
         return dice.chance("six-people", 35) ? Prepared.PEOPLE : List.of("ann", "bob", "eve");
     }
 
-    Enrollment enrollment(String person) {
+    Enrollment enrollment(String voter) {
+        String person = Authenticator.personOf(voter);
         List<String> groups = people().size() == 3
                 ? List.of("admins", "officers", "release")
                 : List.of("ann", "bob", "eve").contains(person) ? List.of("release") : List.of("admins", "officers");
         String account =
                 person.equals("eve") ? Account.EVE.id() : Caller.accountOf(5000L + Prepared.PEOPLE.indexOf(person));
-        return new Enrollment(person, person, Prepared.key(person).publicKey(), groups, List.of(account));
+        return new Enrollment(voter, person, Prepared.publicKey(voter), groups, List.of(account));
     }
 
     /** The profile strict forbids two curves. */
@@ -110,7 +111,10 @@ final class Setup {
                 .required();
         world.keys.visitSafe();
         Client officer = world.node.client(Account.ROOT, Cku.CKU_SO);
-        people().forEach(person -> officer.admin.governance().enroll(officer.session(), enrollment(person)));
+        Prepared.VOTERS.stream()
+                .filter(voter ->
+                        Authenticator.isPasskey(voter) ? dice.chance("passkeys", 80) : people().contains(voter))
+                .forEach(voter -> officer.admin.governance().enroll(officer.session(), enrollment(voter)));
         Tasks.generate(world, "release").required();
         if (dice.chance("orders", 50)) {
             Tasks.generate(world, "orders");

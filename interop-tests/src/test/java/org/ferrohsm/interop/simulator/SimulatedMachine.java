@@ -48,12 +48,12 @@ final class SimulatedMachine implements Surroundings, Surroundings.Scheduler {
 
     @Override
     public Clock clock() {
-        return world.time;
+        return world.time.clock;
     }
 
     @Override
     public long nanos() {
-        return world.time.nanos();
+        return world.time.clock.nanos();
     }
 
     @Override

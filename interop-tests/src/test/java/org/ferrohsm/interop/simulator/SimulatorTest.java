@@ -28,7 +28,7 @@ class SimulatorTest {
 
     @TestFactory
     Stream<DynamicTest> each_known_failure_still_shows() {
-        return KnownFailure.all().stream()
+        return KnownFailure.ALL.stream()
                 .map(known -> dynamicTest(known.title(), () -> {
                     Run run = Run.of(known.replay());
                     assertTrue(

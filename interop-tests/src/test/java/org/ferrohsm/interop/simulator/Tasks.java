@@ -52,10 +52,21 @@ final class Tasks {
                                             world,
                                             world.token.policy().isEmpty() || dice.chance("same", 50)
                                                     ? world.setup.policy
-                                                    : Policies.draw(dice, "sign"))),
+                                                    : Policies.draw(
+                                                            dice,
+                                                            world.setup
+                                                                    .kindOf("release")
+                                                                    .usage()
+                                                                    .toString()))),
                             administrator("apply", Tasks::applyFile),
                             administrator("approver-enroll", Tasks::enroll),
-                            administrator("approver-remove", Tasks::removeApprover),
+                            administrator(
+                                    "approver-remove",
+                                    (world, dice) -> removeApprover(
+                                            world,
+                                            dice.pick("person", Prepared.PEOPLE)
+                                                    + (dice.chance("all-keys", 50) ? " --person" : ""))),
+                            administrator("approvers-leave", Tasks::removeApprovers),
                             administrator("client-remove", (world, dice) -> world.insiders.removeClient()),
                             administrator("user-add", Tasks::addUser),
                             administrator("backup-create", (world, dice) -> backUp(world)),
@@ -248,9 +259,16 @@ final class Tasks {
 
     static Outcome applyPolicy(World world, Rules policy) {
         String text = Policies.next(policy, world.token);
-        Outcome outcome = world.honest.runWithAdvice("policy apply " + world.newFile("policy", text));
+        Outcome outcome = world.honest.runWithAdvice(policyCommand(world, text));
         return world.truth.requireEffect(
                 outcome, () -> world.token.policy().equals(Optional.of(Rules.parse(text))), "policy apply");
+    }
+
+    static String policyCommand(World world, String text) {
+        return "policy apply " + world.newFile("policy", text)
+                + (Rules.parse(text).hasModule()
+                        ? " --module " + Folders.write(world.newPath("module"), Prepared.MODULE)
+                        : "");
     }
 
     private static Outcome applyFile(World world, Dice dice) {
@@ -278,10 +296,18 @@ final class Tasks {
                         world.newFile("public", Prepared.file(person.name() + ".key.pub"))));
     }
 
-    private static Outcome removeApprover(World world, Dice dice) {
+    /** Several people leave at once. The token must keep enough of them. */
+    private static Outcome removeApprovers(World world, Dice dice) {
+        Impossible.unless(world.token.policy().isPresent(), "no policy needs them");
+        Stream.of("eve", "fay", "dan", "bob")
+                .filter(person -> dice.part(person).chance("leaves", 70))
+                .forEach(person -> removeApprover(world, person + " --person"));
+        return Outcome.DONE;
+    }
+
+    private static Outcome removeApprover(World world, String who) {
         int before = world.token.people().size();
-        Outcome outcome = world.honest.run("approver remove " + dice.pick("person", Prepared.PEOPLE)
-                + (dice.chance("all-keys", 50) ? " --person" : ""));
+        Outcome outcome = world.honest.run("approver remove " + who);
         return world.truth.requireEffect(outcome, () -> world.token.people().size() < before, "approver remove");
     }
 

@@ -73,10 +73,8 @@ final class Templates {
             boolean isSet = dice.chance("clears", 70);
             long flag = dice.pick(
                     "flag",
-                    ATTRIBUTES.stream()
-                            .filter(type -> type != Cka.CKA_ID
-                                    && AttributeValue.of(isSet)
-                                            .equals(object.attributes().get(type)))
+                    flagsOf(object).stream()
+                            .filter(type -> object.has(type) == isSet)
                             .toList(),
                     Cka::name);
             changes.put(flag, AttributeValue.of(!isSet));
@@ -88,6 +86,16 @@ final class Templates {
         Template.Builder template = Template.builder();
         changes.forEach(template::put);
         return template.build();
+    }
+
+    /** The attributes of an object that are true or false. An id can look like one. */
+    static List<Long> flagsOf(Key object) {
+        return ATTRIBUTES.stream()
+                .filter(type -> type != Cka.CKA_ID
+                        && Stream.of(true, false)
+                                .anyMatch(value -> AttributeValue.of(value)
+                                        .equals(object.attributes().get(type))))
+                .toList();
     }
 
     static long attribute(Dice dice) {

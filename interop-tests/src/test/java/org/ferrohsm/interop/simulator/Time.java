@@ -2,28 +2,32 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.interop.simulator;
 
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import org.ferrohsm.core.fixture.SteppedTime;
 
 /** The world's time, which passes only when the simulator says so, and a clock that can be wrong. */
-final class Time extends Clock {
-    /** The command dates certificates by the real clock, so the world begins soon after it, at a fixed time of day. */
-    private final Instant start = Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(34));
+final class Time {
+    final SteppedTime clock = new SteppedTime();
 
-    private volatile Duration passed = Duration.ofSeconds(1);
     private volatile Duration error = Duration.ZERO;
     private boolean hasJumped;
 
-    synchronized void pass(Duration much) {
-        passed = passed.plus(much);
+    /** The command dates certificates by the real clock, so the world begins soon after it, at a fixed time of day. */
+    Time() {
+        clock.steps(Duration.between(
+                clock.instant(), Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(34))));
+        pass(Duration.ofSeconds(1));
+    }
+
+    void pass(Duration much) {
+        clock.passes(much);
     }
 
     /** From now on, the clock is so far ahead. */
     void setError(Duration ahead) {
+        clock.steps(ahead.minus(error));
         error = ahead;
         hasJumped |= !ahead.isZero();
     }
@@ -37,25 +41,6 @@ final class Time extends Clock {
     }
 
     Instant trueTime() {
-        return start.plus(passed);
-    }
-
-    long nanos() {
-        return passed.toNanos();
-    }
-
-    @Override
-    public Instant instant() {
-        return trueTime().plus(error);
-    }
-
-    @Override
-    public ZoneId getZone() {
-        return ZoneOffset.UTC;
-    }
-
-    @Override
-    public Clock withZone(ZoneId zone) {
-        throw new UnsupportedOperationException();
+        return clock.instant().minus(error);
     }
 }

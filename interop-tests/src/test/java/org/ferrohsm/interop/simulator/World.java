@@ -21,6 +21,7 @@ final class World implements AutoCloseable {
     final Time time = new Time();
     final BackupDisk place;
     final Volume anchor;
+    final PreparedRsaKeys rsaKeys = new PreparedRsaKeys();
 
     /** All clients share it, since one thread makes all calls. */
     final ByteBuffer buffer = ByteBuffer.allocate(1 << 22);
@@ -101,7 +102,7 @@ final class World implements AutoCloseable {
         if (!reading.isDone() && progress.isCalm()) {
             fail(Check.PROGRESS, "a call leaves the token unreadable", reading.text());
         } else if (!reading.isDone() && outcome.isDone()) {
-            keys.releaseDestroyed(site.database);
+            keys.releaseChanged();
         }
         return outcome;
     }
@@ -215,5 +216,10 @@ final class World implements AutoCloseable {
         site.close();
         replaced.forEach(Site::close);
         Folders.delete(folder);
+        // A node that was killed leaves the process of its policy's modules behind.
+        ProcessHandle.current()
+                .children()
+                .filter(child -> child.info().commandLine().orElse("").contains("org.ferrohsm.sandbox"))
+                .forEach(ProcessHandle::destroy);
     }
 }

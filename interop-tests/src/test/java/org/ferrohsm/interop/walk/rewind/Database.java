@@ -10,20 +10,12 @@ import java.sql.DriverManager;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import org.ferrohsm.store.Stores;
-import org.ferrohsm.store.api.Scopes;
-import org.ferrohsm.store.api.TokenStore;
+import org.ferrohsm.interop.walk.Commits;
 import org.ferrohsm.store.fixture.PostgresServer;
 
 /** A store as its administrator sees it, who has SQL and no key. */
 record Database(String url, Path folder) {
     private static final List<String> TABLES = List.of("entry", "object", "audit");
-
-    /** What every writer does, so that the nodes read the rows again. */
-    private static final String ANNOUNCE = """
-            UPDATE state SET commits = commits + 1, last_commit = last_commit + 1, last_change = commits + 1;
-            INSERT INTO recent_commit SELECT commits % 65536, last_commit FROM state
-            ON CONFLICT (slot) DO UPDATE SET id = excluded.id""";
 
     static Database create(boolean isPostgres, Path folder) {
         return new Database(
@@ -65,7 +57,7 @@ record Database(String url, Path folder) {
         if (isPostgres()) {
             PostgresServer.shared()
                     .sql("SET search_path = " + PostgresServer.schema(url) + "; BEGIN; SELECT 1 FROM state FOR UPDATE; "
-                            + String.join("; ", statements) + "; " + ANNOUNCE + "; COMMIT");
+                            + String.join("; ", statements) + "; " + Commits.ANNOUNCE_IN_POSTGRES + "; COMMIT");
         } else {
             unchecked(() -> runInSqlite(statements));
         }
@@ -82,12 +74,7 @@ record Database(String url, Path folder) {
             }
             sql.execute("COMMIT");
         }
-        try (TokenStore store = Stores.open(url)) {
-            return store.write(tx -> {
-                tx.putEntry(Scopes.STORE, "announced", new byte[1]);
-                tx.removeEntry(Scopes.STORE, "announced");
-                return true;
-            });
-        }
+        Commits.announceInSqlite(url);
+        return true;
     }
 }

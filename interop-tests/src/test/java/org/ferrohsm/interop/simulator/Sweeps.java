@@ -1,0 +1,80 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop.simulator;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.wire.Call;
+
+/** A program tries all that it can on one protected key, without votes. Single calls would rarely meet the one case that is open. */
+final class Sweeps {
+    private Sweeps() {}
+
+    /** One call with some of its choices. */
+    private record Attempt(Call call, Key key, Map<String, String> choices) {}
+
+    /** Uses each half of the key for each of its purposes, with each kind of parameter. */
+    static Outcome uses(World world, Dice dice) {
+        return sweep(
+                world,
+                dice,
+                half -> Stream.of(Purpose.values())
+                        .filter(purpose -> purpose.attribute != 0 && half.has(purpose.attribute))
+                        .flatMap(purpose -> Mechanisms.kindsOfParameters(purpose, Optional.of(half)).stream()
+                                .map(kind -> new Attempt(
+                                        Pkcs11Table.simplestFor(purpose),
+                                        half,
+                                        Map.of("parameters", kind.getSimpleName())))));
+    }
+
+    /** Flips each flag of each half, in a copy or in the key itself. */
+    static Outcome flags(World world, Dice dice) {
+        Call call = dice.pick("call", List.of(Call.C_CopyObject, Call.C_SetAttributeValue));
+        return sweep(
+                world,
+                dice,
+                half -> Templates.flagsOf(half).stream()
+                        .map(flag -> new Attempt(
+                                call,
+                                half,
+                                Map.of(
+                                        "flips",
+                                        "yes",
+                                        "clears",
+                                        half.has(flag) ? "yes" : "no",
+                                        "flag",
+                                        Cka.name(flag)))));
+    }
+
+    /** The order is drawn, because one call can change what the next may do. */
+    private static Outcome sweep(World world, Dice dice, Function<Key, Stream<Attempt>> attemptsOn) {
+        Key key = dice.pick(
+                "protected",
+                world.token.keys().values().stream()
+                        .filter(world.quorum::isProtected)
+                        .toList());
+        List<Attempt> attempts = world.node.user(Account.PROGRAM).objects().stream()
+                .filter(each -> each.has(Cka.CKA_TOKEN)
+                        && each.value().equals(key.value())
+                        && each.label().equals(key.label()))
+                .flatMap(attemptsOn)
+                .collect(Collectors.toCollection(ArrayList::new));
+        Collections.shuffle(attempts, new Random(dice.seed()));
+        for (int i = 0; i < attempts.size(); i++) {
+            Attempt attempt = attempts.get(i);
+            Dice own = dice.part(i).with(attempt.choices);
+            world.played.add(attempt.call.name());
+            Move.attempt(
+                    () -> new Pkcs11Calls(world, Account.PROGRAM, attempt.call, own, Optional.of(attempt.key)).make());
+        }
+        return Outcome.DONE;
+    }
+}
