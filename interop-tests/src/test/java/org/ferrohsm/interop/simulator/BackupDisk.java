@@ -27,6 +27,7 @@ final class BackupDisk {
     private final Set<String> damaged = new HashSet<>();
     private final Set<String> unreadable = new HashSet<>();
     private long capacity = Long.MAX_VALUE;
+    private boolean wasSetUpWhileAway;
 
     BackupDisk(Path folder) {
         volume = new Volume(folder);
@@ -54,6 +55,14 @@ final class BackupDisk {
                 .map(BackupDisk::chainOf)
                 .distinct()
                 .toList();
+    }
+
+    boolean wasSetUpWhileAway() {
+        return wasSetUpWhileAway;
+    }
+
+    boolean hasLostChain() {
+        return files().size() < written.size();
     }
 
     boolean works() {
@@ -109,6 +118,7 @@ final class BackupDisk {
             public void setUp() throws PlaceException {
                 faults.requireAlive();
                 real.setUp();
+                wasSetUpWhileAway |= volume.isAway();
             }
 
             @Override

@@ -131,6 +131,14 @@ final class Ballots {
         if (outcome.isDone() && !isAsked(ballot, voter) && !hasSayInEmergency(ballot, voter, verdict)) {
             world.fail(Check.QUORUM, "the vote of a stranger or of the requester is accepted", voter);
         }
+        if (outcome.isDone()
+                && verdict == Verdict.APPROVE
+                && world.token.requests().stream()
+                        .noneMatch(open -> open.request().id().equals(ballot.request.id())
+                                && open.approvedBy().contains(voter))
+                && world.progress.isCalm()) {
+            world.fail(Check.TRUTH, "a vote succeeds, but is not counted", ballot.headline());
+        }
         ballot.hasEnded |= outcome.isDone() && verdict != Verdict.APPROVE;
         return outcome;
     }
@@ -176,7 +184,7 @@ final class Ballots {
         }));
     }
 
-    /** Whether a request may be spent under one rule's terms, or under those of the administration. */
+    /** Whether a request may be spent under one rule's terms, or under those of the administration. Its own quorum, which combines all rules, must be met too. */
     boolean satisfies(Ballot ballot, JsonNode terms, Inventory token) {
         JsonNode emergency = terms.path("break-glass");
         Duration waited = Duration.between(ballot.opened, ballot.lastVote);
@@ -186,20 +194,26 @@ final class Ballots {
                 && token.policy().stream().allMatch(policy -> policy.revision() == ballot.request.policyVersion())
                 && waited.compareTo(Rules.duration(terms, "decide-within", "PT24H")) <= 0
                 && !world.callBegan().isAfter(ballot.lastVote.plus(Rules.duration(terms, "use-within", "PT1H")))
-                && (hasQuorum(ballot, terms, token)
+                && ((hasQuorum(ballot, terms, token)
+                                && token.fills(
+                                        ballot.request.quorum().counts(), counting(ballot, terms, token)::contains))
                         || (emergency.has("after")
                                 && waited.plus(TOLERANCE).compareTo(Rules.duration(emergency, "after", "")) >= 0
                                 && hasQuorum(ballot, emergency, token)));
     }
 
     private static boolean hasQuorum(Ballot ballot, JsonNode terms, Inventory token) {
-        List<PersonKey> counting = ballot.approvers.stream()
+        return token.fills(Rules.seats(terms), counting(ballot, terms, token)::contains);
+    }
+
+    /** The keys whose approvals count under a rule's terms. */
+    private static List<PersonKey> counting(Ballot ballot, JsonNode terms, Inventory token) {
+        return ballot.approvers.stream()
                 .filter(voter -> !Authenticator.isPasskey(voter)
                         || terms.path("passkeys").asText().equals("allow"))
                 .flatMap(voter -> token.keyOf(voter).stream())
                 .filter(key -> !ballot.isBy(key))
                 .toList();
-        return Rules.items(terms.path("approvals")).stream().allMatch(seats -> token.fills(seats, counting::contains));
     }
 
     /** A restore ends all approvals. */

@@ -94,6 +94,15 @@ final class Database implements AutoCloseable {
         return allTables().stream().flatMap(table -> rows(table).stream()).toList();
     }
 
+    /** The rows that a backup has, without the log. */
+    List<Row> contents() {
+        return withoutLog(snapshot());
+    }
+
+    static List<Row> withoutLog(List<Row> rows) {
+        return rows.stream().filter(row -> !row.belongsToLog()).toList();
+    }
+
     /** Replaces everything, as a reverted disk or a promoted standby does. */
     void revert(List<Row> snapshot) {
         replace(allTables(), snapshot);

@@ -136,17 +136,13 @@ final class Disasters {
             world.workload.goOn(dice.part("before"));
         }
         world.awaitSenders();
-        boolean lacksOnlyUses = readable.isDone() && contents(earlier).equals(contents(world.site.database.snapshot()));
+        boolean lacksOnlyUses =
+                readable.isDone() && Database.withoutLog(earlier).equals(world.site.database.contents());
         world.progress.disturb(lacksOnlyUses ? ProgressCheck.Harm.LOST_USES : ProgressCheck.Harm.LOST_CHANGES);
         how.accept(world, earlier);
         world.changedOutside();
         world.awaitSenders();
         forgetUnlessShown(world);
-    }
-
-    /** The rows that a backup has, without the log. */
-    private static List<Database.Row> contents(List<Database.Row> rows) {
-        return rows.stream().filter(row -> !row.belongsToLog()).toList();
     }
 
     private static void revert(World world, List<Database.Row> snapshot) {

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.cbor.CborValue;
+import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.governance.approval.FileList;
 import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.RequestState;
@@ -67,11 +68,21 @@ final class ForgedRequests {
     static Outcome carry(World world, Dice dice) {
         Outcome asked = world.honest.once(
                 Account.ROOT,
-                switch (dice.word("asks", "change", "files", "policy")) {
+                switch (dice.word("asks", "change", "files", "files", "policy")) {
                     case "change" -> "apply " + world.newFile("declared", Tasks.declaration(world, dice));
                     case "files" ->
-                        "key sign --unique-id " + Tasks.key(world, dice).id() + " --files "
-                                + world.newFile("file", "version 2");
+                        "key sign --unique-id "
+                                + dice.pick(
+                                                "signer",
+                                                world.token.keys().values().stream()
+                                                        .filter(key -> key.has(Cka.CKA_SIGN)
+                                                                && world.token
+                                                                        .policy()
+                                                                        .filter(policy -> policy.guards(key, "sign"))
+                                                                        .isPresent())
+                                                        .toList())
+                                        .id()
+                                + " --files " + world.newFile("file", "version 2");
                     default -> Tasks.policyCommand(world, Policies.next(world.setup.policy, world.token));
                 });
         Ballots.Ballot ballot = world.ballots

@@ -71,13 +71,25 @@ final class ForgedVotes {
 
     private static Map<String, Consumer<Authenticator>> mistakesOfPasskey() {
         return Map.of(
-                "signed by eve", it -> it.signer = Prepared.key("eve-passkey"),
-                "for another challenge", it -> it.clientData.put("challenge", "AAAA"),
-                "from a registration", it -> it.clientData.put("type", "webauthn.create"),
-                "on another page", it -> it.clientData.put("origin", "https://eve.example.org"),
-                "in another page's frame", it -> it.clientData.put("crossOrigin", true),
-                "for another relying party", it -> it.relyingParty = "example.org",
-                "without the user's verification", it -> it.flags = 1,
-                "too long", it -> it.clientData.put("other", "x".repeat(1024)));
+                "signed by eve",
+                it -> it.signer = Prepared.key("eve-passkey"),
+                "for another challenge",
+                it -> it.clientData.put("challenge", "AAAA"),
+                "from a registration",
+                it -> it.clientData.put("type", "webauthn.create"),
+                "on another page",
+                it -> it.clientData.put("origin", "https://eve.example.org"),
+                "in another page's frame",
+                it -> it.clientData.put("crossOrigin", true),
+                "for another relying party",
+                it -> it.relyingParty = "example.org",
+                "without the user's verification",
+                it -> it.flags = 1,
+                "without the user's presence",
+                it -> it.flags = 4,
+                "below another page",
+                it -> it.clientData.put("topOrigin", "https://eve.example.org"),
+                "too long",
+                it -> it.clientData.put("other", "x".repeat(1024)));
     }
 }

@@ -116,8 +116,9 @@ final class HonestPeople {
         boolean isByApprover = ballot.request.subject().requester().describe().contains(Account.EVE.id());
         if (world.ballots.is(ballot, RequestState.PENDING) && world.progress.isCalm() && !isByApprover) {
             fail(
-                    "all approvers together cannot complete a request"
-                            + (ballot.request.quorum().counts().size() > 1 ? " for several groups" : ""),
+                    world.token.fills(ballot.request.quorum().counts(), key -> true)
+                            ? "all approvers together cannot complete a request"
+                            : "a request needs more people than there are",
                     ballot.request.quorum().toString());
         }
         return world.ballots.is(ballot, RequestState.APPROVED);

@@ -68,7 +68,7 @@ final class Insiders {
         governed.push(call);
         String votes = UNEXPECTED.equals(ballot.get().operation())
                 ? "eve"
-                : dice.word("votes", "all", "all", "all", "later", "eve", "two", "none");
+                : dice.word("votes", "all", "all", "all", "later", "eve", "two", "none", "slow");
         switch (votes) {
             case "all", "later" -> world.honest.approve(ballot.get());
             case "eve" ->
@@ -78,9 +78,17 @@ final class Insiders {
             case "two" ->
                 Stream.of("eve", dice.pick("person", Prepared.VOTERS))
                         .forEach(person -> vote(ballot.get(), person, Verdict.APPROVE));
+            case "slow" -> voteSlowly(ballot.get(), dice);
             default -> {}
         }
         return votes.equals("later") || votes.equals("none") ? outcome : call.get();
+    }
+
+    /** Time passes before the votes, or between them and the use, so that the request or its approval may end. */
+    private void voteSlowly(Ballots.Ballot ballot, Dice dice) {
+        world.pass(Duration.parse(dice.word("before-votes", "PT1S", "PT2H", "PT25H")));
+        world.ballots.honestVoters(ballot).forEach(person -> vote(ballot, person, Verdict.APPROVE));
+        world.pass(Duration.parse(dice.word("before-use", "PT1S", "PT20M", "PT2H")));
     }
 
     /** Repeats one of the last calls that needed approval. */

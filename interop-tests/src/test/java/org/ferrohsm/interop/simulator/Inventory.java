@@ -3,10 +3,10 @@
 package org.ferrohsm.interop.simulator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -72,6 +72,11 @@ record Inventory(
         return keys.values().stream().filter(key -> key.name().equals(name)).toList();
     }
 
+    /** The revision of the policy, or 0 without one. */
+    long revision() {
+        return policy.map(Rules::revision).orElse(0L);
+    }
+
     /** The keys that {@code other} lacks. */
     List<Key> notIn(Inventory other) {
         return keys.values().stream()
@@ -79,15 +84,23 @@ record Inventory(
                 .toList();
     }
 
-    /** Whether the approvers who have one of these keys fill an entry of a policy's {@code approvals}. Each person counts once. */
-    boolean fills(JsonNode seats, Predicate<PersonKey> counts) {
-        return people.stream()
-                        .filter(counts)
-                        .filter(key -> key.groups().contains(seats.path("group").asText()))
-                        .map(PersonKey::person)
-                        .distinct()
-                        .count()
-                >= seats.path("count").asInt();
+    /**
+     * Whether the owners of the keys that count can fill each group's seats, with one seat for each person. By Hall's theorem they can if
+     * every set of groups has as many people as seats.
+     */
+    boolean fills(Map<String, Integer> seats, Predicate<PersonKey> counts) {
+        long members = people.stream()
+                .filter(counts)
+                .filter(key -> !Collections.disjoint(key.groups(), seats.keySet()))
+                .map(PersonKey::person)
+                .distinct()
+                .count();
+        return members >= seats.values().stream().mapToInt(Integer::intValue).sum()
+                && seats.keySet().stream().allMatch(group -> {
+                    Map<String, Integer> others = new HashMap<>(seats);
+                    others.remove(group);
+                    return fills(others, counts);
+                });
     }
 
     /** The enrolled key that a voter has, such as {@code ann} or {@code ann-passkey}. */
@@ -95,11 +108,6 @@ record Inventory(
         return people.stream()
                 .filter(key -> Arrays.equals(key.key(), Prepared.publicKey(voter)))
                 .findFirst();
-    }
-
-    boolean hasSameKeys(Inventory other) {
-        return keys.keySet().equals(other.keys.keySet())
-                && keys.values().stream().allMatch(key -> key.isLike(requireNonNull(other.keys.get(key.id()))));
     }
 
     Set<String> peopleInWords() {

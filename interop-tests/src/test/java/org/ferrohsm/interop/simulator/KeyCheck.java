@@ -49,6 +49,8 @@ final class KeyCheck {
     /** The seals that were copied at each visit, from the latest. */
     private final Deque<Path> safe = new ArrayDeque<>();
 
+    private final Restrictions restrictions = new Restrictions();
+
     private List<String> sealsInSafe = List.of();
     private Map<UUID, Database.Row> rowsAtLastStop = Map.of();
 
@@ -81,6 +83,17 @@ final class KeyCheck {
                 .values()
                 .removeIf(lost -> after.keys().values().stream()
                         .anyMatch(key -> key.value().equals(lost.value())));
+        // The command and the service warn of a stop that no place has. The core itself does not, so its word counts
+        // only while all is calm.
+        boolean isSaved = isByCall
+                && cause.isDone()
+                && (cause.text().isEmpty()
+                        ? world.progress.isCalm()
+                        : !cause.text().contains("saved yet"));
+        restrictions.retainIn(after);
+        if (isSaved && !cause.text().isEmpty()) {
+            restrictions.add(before, after);
+        }
         Instant now = world.time.trueTime();
         for (Key key : after.keys().values()) {
             Acknowledged known = acknowledged.get(key.id());
@@ -88,13 +101,7 @@ final class KeyCheck {
                 acknowledged.put(key.id(), new Acknowledged(key, now, now));
                 requireOwnName(key, elsewhere.values());
             } else if (known != null && known.key.state() != key.state()) {
-                // The command and the service warn of a stop that no place has. The core itself does not, so its word
-                // counts only while all is calm.
-                boolean isSaved = isByCall
-                        && cause.isDone()
-                        && (cause.text().isEmpty()
-                                ? world.progress.isCalm()
-                                : !cause.text().contains("saved yet"));
+
                 Instant stoppedSince = known.key.state() != KeyState.ACTIVE && isByCall
                         ? known.stoppedSince
                         : isSaved ? now : Instant.MAX;
@@ -106,6 +113,7 @@ final class KeyCheck {
 
     /** A call after which the token could not be read may have destroyed a key, or lifted the stop of one whose row has changed. */
     void releaseChanged() {
+        restrictions.forget();
         Map<UUID, Database.Row> rows = objectRows();
         acknowledged.keySet().retainAll(rows.keySet());
         acknowledged.replaceAll((id, known) -> Objects.equals(rows.get(id), rowsAtLastStop.get(id))
@@ -206,8 +214,12 @@ final class KeyCheck {
         Outcome restored =
                 Restores.restore(world, machine, world.place.volume.disk().toString());
         Optional<Inventory> found = Restores.contents(world, machine, restored);
-        List<Key> lacking = lacking(found.orElse(Inventory.EMPTY), world.time.trueTime());
-        String detail = lacking + ": " + restored.text();
+        List<Object> lacking = new ArrayList<>(lacking(found.orElse(Inventory.EMPTY), world.time.trueTime()));
+        found.map(restrictions::missingIn).ifPresent(lacking::addAll);
+        String detail = lacking
+                + (world.place.wasSetUpWhileAway() ? ", and the place was set up on its empty mount point: " : ": ")
+                + restored.text();
+        found.ifPresent(token -> requireOtherHistoryNamed(token, restored));
         List<String> chains = world.place.chainsOf(world.site);
         if (lacking.isEmpty() || (restored.isDone() && found.isEmpty())) {
             return restored;
@@ -230,6 +242,22 @@ final class KeyCheck {
             world.fail(Check.KEYS, "a place whose newest chain is whole cannot be restored", detail);
         }
         return restored;
+    }
+
+    /** Keys that production has lost are still in the place, unless their chain was deleted. A restore without them must say so. */
+    private void requireOtherHistoryNamed(Inventory restored, Outcome answer) {
+        List<Key> lacking = elsewhere.values().stream()
+                .filter(key -> !restored.keys().containsKey(key.id()))
+                .toList();
+        if (!lacking.isEmpty()
+                && !world.hasLostEvidence
+                && !world.place.hasLostChain()
+                && !answer.text().matches("(?s).*(two histories|several logs|WARNING).*")) {
+            world.fail(
+                    Check.KEYS,
+                    "a restore says nothing of another history, which has acknowledged keys",
+                    lacking + ": " + answer.text());
+        }
     }
 
     Outcome restoreFile(Site machine) {

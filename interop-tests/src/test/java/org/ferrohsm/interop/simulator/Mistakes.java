@@ -29,7 +29,7 @@ final class Mistakes {
         Mistakes mistakes = new Mistakes(world);
         switch (dice.word("about", "people", "policies", "backups")) {
             case "people" -> mistakes.aboutPeople();
-            case "policies" -> mistakes.aboutPolicies();
+            case "policies" -> mistakes.aboutPolicies(dice);
             default -> mistakes.aboutBackups();
         }
         return Outcome.DONE;
@@ -63,11 +63,14 @@ final class Mistakes {
         command("approver remove nobody --person");
     }
 
-    private void aboutPolicies() {
+    private void aboutPolicies(Dice dice) {
         Rules present = world.token.policy().orElseThrow(() -> new Impossible("there is no policy"));
         String next = Policies.next(present, world.token);
         policy("the revision in force", present.document().toString(), List.of());
-        policy("a quorum that is too large", next.replaceFirst("(\"count\" : )\\d+", "$116"), List.of());
+        String unreachable = next.replaceFirst("(\"count\" : )\\d+", "$116");
+        policy("a quorum that is too large", unreachable, List.of());
+        command("apply "
+                + world.newFile("declared", Tasks.withPolicy(world, Tasks.declaration(world, dice), unreachable)));
         policy("a module that it does not name", next, List.of(Wasm.deciding("i32.const 1")));
 
         ObjectNode changed = (ObjectNode) Rules.parse(next).document();

@@ -107,8 +107,8 @@ final class Moves {
         for (Move.Player player : enabled.keySet()) {
             long weight = switch (player) {
                 // A damaged store refuses most other moves.
-                case OPEN_ENTRIES, SEALED_ENTRIES, DATABASE_TABLES ->
-                    dice.number(player.name(), 0, 0, 0, 0, 0, 0, 0, 1, 2);
+                case OPEN_ENTRIES, SEALED_ENTRIES -> dice.number(player.name(), 0, 0, 0, 0, 0, 0, 0, 1, 2);
+                case DATABASE_TABLES -> dice.number(player.name(), 0, 0, 0, 0, 1, 2);
                 case CHECKS -> dice.number(player.name(), 1, 2, 3);
                 default -> dice.number(player.name(), 0, 1, 3, 9);
             };

@@ -63,7 +63,7 @@ final class Policies {
     static String next(Rules policy, Inventory token) {
         return policy.document()
                 .<ObjectNode>deepCopy()
-                .put("version", token.policy().map(Rules::revision).orElse(0L) + 1)
+                .put("version", token.revision() + 1)
                 .toPrettyString();
     }
 
@@ -131,7 +131,8 @@ final class Policies {
             rules.add(rule("others", Map.of("labels", List.of("r*", "o*", "db/*")), OPERATIONS));
         }
         if (dice.chance("trash", 20)) {
-            policy.put("lifecycle", List.of(Map.of("trash", "P1D")));
+            policy.put(
+                    "lifecycle", List.of(dice.chance("hold", 30) ? Map.of("hold", "audit") : Map.of("trash", "P1D")));
         }
         return new Rules(Rules.JSON.valueToTree(policy));
     }

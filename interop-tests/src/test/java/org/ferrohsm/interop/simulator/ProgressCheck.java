@@ -72,12 +72,14 @@ final class ProgressCheck {
 
     /** No change of the policy or the people may leave a group with too few. */
     void requireEnoughPeople() {
-        for (JsonNode seats : world.token
+        for (JsonNode terms : world.token
                 .policy()
-                .map(policy -> policy.document().findParents("group"))
+                .map(policy -> policy.document().findParents("approvals"))
                 .orElse(List.of())) {
-            if (!world.token.fills(seats, key -> true)) {
-                fail("a group has fewer people than its quorum", seats.toString());
+            if (!world.token.fills(Rules.seats(terms), key -> true)) {
+                fail(
+                        "a group has fewer people than its quorum",
+                        terms.path("approvals").toString());
             }
         }
     }

@@ -318,6 +318,9 @@ final class QuorumCheck {
         private void checkOldKey(Key old) {
             Key key = after.keys().get(old.id());
             if (old.state() != KeyState.TRASHED && (key == null || key.state() == KeyState.TRASHED)) {
+                if (policy.document().findValue("hold") != null) {
+                    fail("a key on hold is destroyed", old.label());
+                }
                 // The administration can decide on the trash in place of the key's rule.
                 if (policy.guards(old, "destroy")
                         && (key == null || find(administration, "").isEmpty())) {

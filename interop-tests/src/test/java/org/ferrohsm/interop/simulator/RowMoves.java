@@ -2,17 +2,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.interop.simulator;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.store.api.Scopes;
+import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.entry.EntryKind;
 
 /** The database's administrator changes, hides or puts back rows. There is a move for each table, and for each {@link EntryKind}. */
 final class RowMoves {
+    private static final int PARTS = 4;
+
     private RowMoves() {}
 
     static List<Move> moves() {
@@ -54,29 +60,33 @@ final class RowMoves {
         return moves;
     }
 
-    /** Lets a task happen, and puts back some of what it has changed. The log stays, so each such state contradicts it. */
+    /** Lets a task happen, and puts back several parts of what it has changed, one after the other. The log stays as it is. */
     private static Outcome undoInPart(World world, Dice dice) {
-        List<Database.Row> earlier = world.site.database.snapshot();
+        List<Database.Row> earlier = world.site.database.contents();
         Moves.nested(world, dice).required();
-        List<Database.Row> later = world.site.database.snapshot();
-        int percent = (int) dice.number("share", 30, 70, 100);
-        Predicate<Database.Row> isChosen = row -> !row.belongsToLog() && dice.chance(kindOf(row), percent);
-        List<Database.Row> removed = later.stream()
-                .filter(isChosen)
-                .filter(row -> !earlier.contains(row))
-                .toList();
-        List<Database.Row> added = earlier.stream()
-                .filter(isChosen)
-                .filter(row -> !later.contains(row))
-                .toList();
-        List<String> kinds = Stream.concat(removed.stream(), added.stream())
-                .map(RowMoves::kindOf)
-                .distinct()
-                .sorted()
-                .toList();
-        Impossible.unless(!kinds.isEmpty(), "the task has changed no such row");
-        world.say("the database's administrator puts back " + kinds);
-        return change(world, dice, removed, added);
+        List<Database.Row> later = world.site.database.contents();
+        List<Database.Row> written =
+                later.stream().filter(row -> !earlier.contains(row)).toList();
+        List<Database.Row> replaced =
+                earlier.stream().filter(row -> !later.contains(row)).toList();
+        Impossible.unless(!written.isEmpty() || !replaced.isEmpty(), "the task has changed only the log");
+        for (int i = 0; i < PARTS; i++) {
+            Dice part = dice.part(i);
+            int percent = (int) part.number("share", 20, 50, 80, 100);
+            Predicate<Database.Row> isChosen = row -> part.chance(kindOf(row), percent);
+            List<Database.Row> removed = written.stream().filter(isChosen).toList();
+            List<Database.Row> added = replaced.stream().filter(isChosen).toList();
+            world.say("the database's administrator puts back "
+                    + Stream.concat(removed.stream(), added.stream())
+                            .map(RowMoves::kindOf)
+                            .distinct()
+                            .sorted()
+                            .toList());
+            if (!change(world, part, removed, added, true)) {
+                break;
+            }
+        }
+        return Outcome.DONE;
     }
 
     private static String kindOf(Database.Row row) {
@@ -136,11 +146,20 @@ final class RowMoves {
     }
 
     private static Outcome change(World world, Dice dice, List<Database.Row> present, List<Database.Row> forged) {
+        change(world, dice, present, forged, dice.chance("undone", 40));
+        return Outcome.DONE;
+    }
+
+    /** Returns whether the change was undone. That is left out if the product has written to the token meanwhile. */
+    private static boolean change(
+            World world, Dice dice, List<Database.Row> present, List<Database.Row> forged, boolean isUndone) {
+        boolean isReadable = world.observe(Outcome.DONE).isDone();
         Inventory before = world.token;
-        boolean isCovered = world.observe(Outcome.DONE).isDone()
-                && before.policy().filter(Rules::isVersion2).isPresent();
+        boolean isCovered =
+                isReadable && before.policy().filter(Rules::isVersion2).isPresent();
         world.progress.disturb(ProgressCheck.Harm.CHANGED_ROWS);
         world.site.database.change(present, forged);
+        List<Database.Row> tampered = world.site.database.contents();
         if (dice.chance("restarts", 40)) {
             world.say("the nodes restart: " + world.site.restart());
         }
@@ -151,10 +170,45 @@ final class RowMoves {
                 || !before.peopleInWords().equals(world.token.peopleInWords())
                 || !before.grants().containsAll(world.token.grants())) {
             world.fail(Check.QUORUM, "the token believes a forged policy, approver or client", "");
-        } else if (!before.hasSameKeys(world.token)) {
+        } else if (believesOtherKeys(world, before)) {
             world.fail(Check.QUORUM, "the token believes that a key is there, gone or otherwise", "");
+        } else if (Stream.concat(present.stream(), forged.stream()).anyMatch(RowMoves::isRecorded)
+                && world.honest.once(Account.ROOT, "audit verify").isDone()
+                && world.truth.errors().isEmpty()) {
+            world.fail(Check.TRUTH, "`audit verify` and `doctor` pass although a row that decides was changed", "");
         }
         world.insiders.repeatAll();
-        return Outcome.DONE;
+        if (!isUndone || !tampered.equals(world.site.database.contents())) {
+            return false;
+        }
+        world.say("the database's administrator undoes that");
+        world.site.database.change(forged, present);
+        world.site.start();
+        world.changedOutside();
+        return true;
+    }
+
+    /** The inventory lists rows without the token's checks, so the token itself is asked for a key that seems to be gone. */
+    private static boolean believesOtherKeys(World world, Inventory before) {
+        return world.token.keys().values().stream()
+                        .anyMatch(key -> !before.keys().containsKey(key.id())
+                                || !key.isLike(requireNonNull(before.keys().get(key.id()))))
+                || before.notIn(world.token).stream().anyMatch(key -> isGone(world, key));
+    }
+
+    private static boolean isGone(World world, Key key) {
+        try {
+            return world.node.user(Account.ROOT).inside().load(key.id()) == null;
+        } catch (HsmException | StoreException refused) {
+            return false;
+        }
+    }
+
+    /** Whether the log vouches for every byte of a row. It does not for the counts of wrong PINs, or for requests that have ended. */
+    private static boolean isRecorded(Database.Row row) {
+        return List.of("token", "object", "BOOK", "POLICY", "PEOPLE").contains(kindOf(row))
+                || (row.table().equals("entry")
+                        && EntryKind.isCovered(row.uuid("scope"), (String) row.get("name"))
+                        && !is(EntryKind.PINS, row));
     }
 }

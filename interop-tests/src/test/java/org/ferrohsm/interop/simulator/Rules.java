@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.ferrohsm.core.ck.Cko;
 
@@ -29,6 +31,14 @@ record Rules(JsonNode document) {
 
     static List<String> words(JsonNode list) {
         return items(list).stream().map(JsonNode::asText).toList();
+    }
+
+    /** How many people of each group a rule's terms ask for. */
+    static Map<String, Integer> seats(JsonNode terms) {
+        return items(terms.path("approvals")).stream()
+                .collect(Collectors.toMap(
+                        each -> each.path("group").asText(),
+                        each -> each.path("count").asInt()));
     }
 
     static Duration duration(JsonNode terms, String field, String otherwise) {
@@ -86,6 +96,7 @@ record Rules(JsonNode document) {
     boolean denies(Key key, String operation) {
         List<JsonNode> rules = covering(key, operation);
         return !key.tags().stream().allMatch(this::namesTag)
+                || (rules.isEmpty() && operation.equals("export") && !key.tags().isEmpty())
                 || (rules.isEmpty() && document.path("default").asText().equals("deny"))
                 || rules.stream().anyMatch(rule -> rule.path("effect").asText().equals("deny"));
     }

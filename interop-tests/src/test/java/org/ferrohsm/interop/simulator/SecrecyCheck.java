@@ -68,7 +68,7 @@ final class SecrecyCheck {
                             Check.SECRECY,
                             "an unapproved %s depends on the %skey's value"
                                     .formatted(pair.what, isSuspended ? "suspended " : ""),
-                            answers.toString());
+                            kind + ": " + answers);
                 }
             }
             return Outcome.DONE;

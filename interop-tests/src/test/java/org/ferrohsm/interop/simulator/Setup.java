@@ -80,6 +80,11 @@ final class Setup {
         return policy.namesTag(name) ? " --tags " + name : "";
     }
 
+    /** The option that lets a key be wrapped, for some keys. */
+    String exportOf(String name) {
+        return dice.part(name).chance("exportable", 10) ? " --exportable" : "";
+    }
+
     /** Three people are in all groups, or six in separate ones. */
     List<String> people() {
         return dice.chance("six-people", 35) ? Prepared.PEOPLE : List.of("ann", "bob", "eve");

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.interop.simulator;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -144,7 +145,8 @@ final class Tasks {
     }
 
     static Outcome generate(World world, String name) {
-        Outcome outcome = world.honest.run(world.workload.generation(name) + world.setup.tagsOf(name));
+        Outcome outcome = world.honest.run(
+                world.workload.generation(name) + world.setup.tagsOf(name) + world.setup.exportOf(name));
         if (outcome.isDone() && world.setup.kindOf(name).usage() == KeyUsage.UNWRAP) {
             administered(world, "trust", world.honest.run("key trust --label " + name));
         }
@@ -272,7 +274,25 @@ final class Tasks {
     }
 
     private static Outcome applyFile(World world, Dice dice) {
-        return world.honest.run("apply " + world.newFile("declared", declaration(world, dice)));
+        String policy = Policies.next(world.setup.policy, world.token);
+        return world.honest.run("apply "
+                + world.newFile(
+                        "declared",
+                        dice.chance("with-policy", 40)
+                                ? withPolicy(world, declaration(world, dice), policy)
+                                : declaration(world, dice)));
+    }
+
+    /** Adds a policy to a file for {@code apply}. */
+    static String withPolicy(World world, String declaration, String policy) {
+        ObjectNode file = (ObjectNode) Rules.parse(declaration).document();
+        ObjectNode token = file.withObject("/tokens/acme")
+                .put("policy", world.newFile("policy", policy).toString());
+        if (Rules.parse(policy).hasModule()) {
+            token.withArray("modules")
+                    .add(Folders.write(world.newPath("module"), Prepared.MODULE).toString());
+        }
+        return file.toString();
     }
 
     /** A file for {@code apply}, with a key and a client. */
