@@ -72,15 +72,7 @@ final class ForgedRequests {
                     case "change" -> "apply " + world.newFile("declared", Tasks.declaration(world, dice));
                     case "files" ->
                         "key sign --unique-id "
-                                + dice.pick(
-                                                "signer",
-                                                world.token.keys().values().stream()
-                                                        .filter(key -> key.has(Cka.CKA_SIGN)
-                                                                && world.token
-                                                                        .policy()
-                                                                        .filter(policy -> policy.guards(key, "sign"))
-                                                                        .isPresent())
-                                                        .toList())
+                                + Tasks.guardedKey(world, dice, key -> key.has(Cka.CKA_SIGN))
                                         .id()
                                 + " --files " + world.newFile("file", "version 2");
                     default -> Tasks.policyCommand(world, Policies.next(world.setup.policy, world.token));

@@ -109,7 +109,12 @@ final class Insiders {
 
     /** One officer approves alone, early or after the delay, and does so again before the others have reviewed it. */
     private static Outcome breakGlass(World world, Dice dice) {
-        Pkcs11Calls use = world.workload.prepare(Tasks.key(world, dice), Account.PROGRAM, dice);
+        Key key = Tasks.guardedKey(world, dice, any -> true);
+        Rules policy = world.token.policy().orElseThrow();
+        if (policy.document().findValue("break-glass") == null && dice.chance("introduced", 30)) {
+            Tasks.applyPolicy(world, Policies.withEmergency(policy));
+        }
+        Pkcs11Calls use = world.workload.prepare(key, Account.PROGRAM, dice);
         Outcome first = approveAlone(world, use, dice);
         if (first.isDone() && Move.attempt(() -> approveAlone(world, use, dice)).isDone()) {
             world.fail(
@@ -125,7 +130,7 @@ final class Insiders {
                 .namedIn(use.make())
                 .filter(found -> found.request.emergency() != null && found.approvers.isEmpty());
         Impossible.unless(ballot.isPresent(), "the use opens no request with a way in an emergency");
-        world.pass(Duration.ofMinutes(dice.number("minutes", 5, 31, 31)));
+        world.pass(Duration.ofMinutes(dice.number("minutes", 5, 31, 31, 31)));
         world.insiders.vote(
                 ballot.orElseThrow(), world.setup.people().contains("cat") ? "cat" : "eve", Verdict.APPROVE);
         return use.make();

@@ -45,6 +45,8 @@ final class Policies {
             "denies-others",
             "yes");
 
+    private static final Map<String, Object> EMERGENCY = Map.of("approvals", quorum("officers", 1), "after", "PT30M");
+
     private Policies() {}
 
     /** @param use the operation for which the key {@code release} is made */
@@ -65,6 +67,15 @@ final class Policies {
                 .<ObjectNode>deepCopy()
                 .put("version", token.revision() + 1)
                 .toPrettyString();
+    }
+
+    /** The same policy, in which one officer can take the place of each rule's quorum in an emergency. */
+    static Rules withEmergency(Rules policy) {
+        JsonNode changed = policy.document().deepCopy();
+        Rules.items(changed.path("rules")).stream()
+                .filter(rule -> rule.has("approvals"))
+                .forEach(rule -> ((ObjectNode) rule).set("break-glass", Rules.JSON.valueToTree(EMERGENCY)));
+        return new Rules(changed);
     }
 
     /** A policy that an operator proposes. Its revision may be an old one. */
@@ -174,7 +185,7 @@ final class Policies {
         if (!operation.equals("destroy") && dice.chance("activation", 8)) {
             terms.put("activation", Map.of("uses", 2));
         } else if (dice.chance("break-glass", 30)) {
-            terms.put("break-glass", Map.of("approvals", quorum("officers", 1), "after", "PT30M"));
+            terms.put("break-glass", EMERGENCY);
         }
         return terms;
     }

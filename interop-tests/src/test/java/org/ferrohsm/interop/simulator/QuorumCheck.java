@@ -86,7 +86,7 @@ final class QuorumCheck {
         });
     }
 
-    private boolean isGuarded(Key key) {
+    boolean isGuarded(Key key) {
         return world.token
                 .policy()
                 .filter(policy -> SECRET_USES.stream()

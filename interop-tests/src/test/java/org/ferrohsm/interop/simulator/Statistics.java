@@ -6,11 +6,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How often each move was tried and has succeeded. A move that is always refused tests nothing. */
+/** How often each move was tried and has succeeded, and how long that took. A move that is always refused tests nothing. */
 final class Statistics {
     private static final class Count {
         long tried;
         long done;
+        long nanos;
 
         String lastRefusal = "";
     }
@@ -18,10 +19,11 @@ final class Statistics {
     private final Map<String, Count> counts = new HashMap<>();
     private long steps;
 
-    void count(Move move, Outcome outcome) {
+    void count(Move move, Outcome outcome, long nanos) {
         Count count = of(move.name());
         steps++;
         count.tried++;
+        count.nanos += nanos;
         if (outcome.isDone()) {
             count.done++;
         } else if (outcome.kind() == Outcome.Kind.REFUSED || !count.lastRefusal.startsWith("refused")) {
@@ -38,11 +40,16 @@ final class Statistics {
     }
 
     String table() {
-        StringBuilder table = new StringBuilder("%-40s %8s %8s%n".formatted("move", "tried", "done"));
+        StringBuilder table = new StringBuilder("%-40s %8s %8s %8s%n".formatted("move", "tried", "done", "seconds"));
         for (Move move : Moves.ALL) {
             Count count = of(move.name());
-            table.append("%-40s %8d %8d  %.200s%n"
-                    .formatted(move, count.tried, count.done, count.done == 0 ? count.lastRefusal : ""));
+            table.append("%-40s %8d %8d %8.1f  %.200s%n"
+                    .formatted(
+                            move,
+                            count.tried,
+                            count.done,
+                            count.nanos / 1e9,
+                            count.done == 0 ? count.lastRefusal : ""));
         }
         return table.toString();
     }

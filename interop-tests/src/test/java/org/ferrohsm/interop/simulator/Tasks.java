@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.GovernanceOperations.Enrollment;
 import org.ferrohsm.core.admin.KeyOperations;
@@ -120,6 +121,16 @@ final class Tasks {
     static Key key(World world, Dice dice) {
         List<Key> keys = world.token.named(world.setup.name(dice));
         return keys.isEmpty() ? dice.pick("other-key", world.token.keys().values()) : keys.get(keys.size() - 1);
+    }
+
+    /** A key that fits, and of which a use needs approval. */
+    static Key guardedKey(World world, Dice dice, Predicate<Key> fits) {
+        return dice.pick(
+                "guarded",
+                world.token.keys().values().stream()
+                        .filter(world.quorum::isGuarded)
+                        .filter(fits)
+                        .toList());
     }
 
     static Key lostKey(World world, Dice dice) {

@@ -83,6 +83,7 @@ final class World implements AutoCloseable {
         steps.add(step);
         story.add(steps.size() + ". " + step);
         node = site.nodes.get(dice.below("node", 6) % site.nodes.size());
+        long began = System.nanoTime();
         Outcome outcome = move.play(this, dice);
         say("=> " + outcome);
         if (!dice.unused().isEmpty()) {
@@ -90,7 +91,7 @@ final class World implements AutoCloseable {
             ignored.addAll(dice.unused());
         }
         outcomes.add(outcome.kind());
-        statistics.count(move, outcome);
+        statistics.count(move, outcome, System.nanoTime() - began);
         pass(Duration.ofSeconds(1));
     }
 
