@@ -7,6 +7,7 @@ import static org.ferrohsm.interop.walk.Node.unchecked;
 
 import java.nio.ByteBuffer;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.ferrohsm.core.governance.approval.Assertion;
@@ -56,7 +57,8 @@ final class Authenticator {
         byte[] challenge = sha256(ByteBuffer.allocate(67)
                 .put("ferrohsm-approval-vote-v2\0".getBytes(UTF_8))
                 .put(request)
-                .put((byte) (verdict.ordinal() + 1))
+                .put((byte)
+                        (List.of(Verdict.APPROVE, Verdict.DENY, Verdict.REVOKE).indexOf(verdict) + 1))
                 .putLong(time)
                 .array());
         Map<String, Object> members = new TreeMap<>(Map.of(
