@@ -23,6 +23,9 @@ final class Authenticator {
     private static final String HOST = "hsm.example.org";
     private static final String SUFFIX = "-passkey";
     private static final byte PRESENT_AND_VERIFIED = 0x05;
+    private static final byte[] PURPOSE = "ferrohsm-approval-vote-v2\0".getBytes(UTF_8);
+
+    /** The length of the authenticator's data: the relying party's hash, the flags and a counter. */
     private static final int LENGTH = 37;
 
     /** What replaces or adds to the members of the client data. */
@@ -54,8 +57,8 @@ final class Authenticator {
     }
 
     Vote vote(byte[] request, Verdict verdict, long time) {
-        byte[] challenge = sha256(ByteBuffer.allocate(67)
-                .put("ferrohsm-approval-vote-v2\0".getBytes(UTF_8))
+        byte[] challenge = sha256(ByteBuffer.allocate(PURPOSE.length + request.length + 1 + Long.BYTES)
+                .put(PURPOSE)
                 .put(request)
                 .put((byte)
                         (List.of(Verdict.APPROVE, Verdict.DENY, Verdict.REVOKE).indexOf(verdict) + 1))

@@ -184,7 +184,10 @@ final class Ballots {
         }));
     }
 
-    /** Whether a request may be spent under one rule's terms, or under those of the administration. Its own quorum, which combines all rules, must be met too. */
+    /**
+     * Whether a request may be spent under one rule's terms, or under those of the administration. Its own quorum, which combines all rules,
+     * must be met too.
+     */
     boolean satisfies(Ballot ballot, JsonNode terms, Inventory token) {
         JsonNode emergency = terms.path("break-glass");
         Duration waited = Duration.between(ballot.opened, ballot.lastVote);

@@ -174,7 +174,6 @@ final class Disasters {
 
     /** The machine that a restore has replaced runs again for a while, and an application makes its key there. */
     private static void runOldMachine(World world, Dice dice) {
-
         Site old = world.replaced.get(world.replaced.size() - 1);
         try {
             old.start().required();

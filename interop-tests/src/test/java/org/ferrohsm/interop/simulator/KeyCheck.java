@@ -101,7 +101,6 @@ final class KeyCheck {
                 acknowledged.put(key.id(), new Acknowledged(key, now, now));
                 requireOwnName(key, elsewhere.values());
             } else if (known != null && known.key.state() != key.state()) {
-
                 Instant stoppedSince = known.key.state() != KeyState.ACTIVE && isByCall
                         ? known.stoppedSince
                         : isSaved ? now : Instant.MAX;

@@ -36,7 +36,6 @@ record Outcome(Kind kind, String text) {
         try {
             return call.get();
         } catch (HsmException e) {
-
             return e.request() == null
                     ? ofExit(ExitCode.of(e.fault()), e.fault() + ": " + e.getMessage())
                     : waiting(e.request());

@@ -120,7 +120,7 @@ final class Policies {
         }
         if (use.equals("sign") && dice.chance("module", 15)) {
             Map<String, Object> rule = rule("judged", keys, List.of(use));
-            rule.put("module", Map.of("sha256", Wasm.sha256(Prepared.MODULE), "sees-data", 4096));
+            rule.put("module", Map.of("sha256", Wasm.sha256(Prepared.module()), "sees-data", 4096));
             rules.add(rule);
         }
         if (dice.chance("guards-fetch", 30)) {

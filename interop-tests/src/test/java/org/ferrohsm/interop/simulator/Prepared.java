@@ -36,10 +36,6 @@ final class Prepared {
 
     static final MechanismTable MECHANISMS = Families.table(new Engines());
 
-    /** A policy module that denies a message which begins with b, and allows any other. */
-    static final byte[] MODULE =
-            Wasm.deciding("(i32.ne (i32.load8_u offset=1024 (local.get $facts)) (i32.const 0x62))");
-
     private static final Pattern POLICY_IN_PAGE = Pattern.compile("(?ms)^\\{\\n  \"ferrohsm-policy\".*?^}");
     private static final Map<String, ApproverKey> KEYS = new HashMap<>();
     private static final Map<String, String> FILES = new HashMap<>();
@@ -72,6 +68,11 @@ final class Prepared {
                 : key(voter).publicKey();
     }
 
+    /** A policy module that denies a message which begins with b, and allows any other. Only worlds that have it need wat2wasm. */
+    static byte[] module() {
+        return Wasm.deciding("(i32.ne (i32.load8_u offset=1024 (local.get $facts)) (i32.const 0x62))");
+    }
+
     static String file(String name) {
         return requireNonNull(FILES.get(name), name);
     }
@@ -96,7 +97,7 @@ final class Prepared {
                 "setup --name acme --url http://localhost:8080 --approvers ann,bob,eve --signs apt,files --public-keys ~ --out ~/setup");
         POLICIES.put("setup", Folders.text(folder.resolve("setup/policy.json")));
         for (Path page : Folders.files(Path.of("../docs"))) {
-            // The manual computes a module's digest in the shell. Random policies have MODULE in its place.
+            // The manual computes a module's digest in the shell. Random policies have one in its place.
             List<String> found = POLICY_IN_PAGE
                     .matcher(Folders.text(page))
                     .results()

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Check 4: honest people can finish. It ends all faults, and follows the remedies that the product prints, and then the runbooks. After
@@ -21,6 +22,9 @@ final class ProgressCheck {
         LOST_CHANGES,
         CHANGED_ROWS
     }
+
+    /** A restore can bring back a seal whose file never got to the safe. The runbook for a lost seal removes it. */
+    private static final Pattern LOST_SEAL = Pattern.compile("seals/(\\S+)\\.key does not exist");
 
     private final World world;
     private Harm harm = Harm.NONE;
@@ -151,6 +155,12 @@ final class ProgressCheck {
         }
         world.say("the trouble is: " + trouble.get(0));
         Commands.advisedIn(String.join(" ", trouble)).forEach(world.honest::run);
+        LOST_SEAL
+                .matcher(String.join(" ", trouble))
+                .results()
+                .map(found -> "seal remove " + found.group(1))
+                .distinct()
+                .forEach(world.honest::run);
         world.awaitSenders();
         return trouble(dice);
     }

@@ -33,7 +33,7 @@ import org.ferrohsm.crypto.object.KeyState;
 final class QuorumCheck {
     private static final List<String> SECRET_USES = List.of("sign", "decrypt", "unwrap", "derive", "decapsulate");
 
-    /** How a call's input begins if {@link Prepared#MODULE} denies it. */
+    /** How a call's input begins if {@link Prepared#module} denies it. */
     private static final String DENIED_BY_MODULE = " 6262";
 
     /**

@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.ferrohsm.core.admin.ClientOperations;
 
-/** What calls have taken away from the token, apart from the use of a key, and have said to be saved. A restore must not bring it back. */
+/**
+ * The destroyed and hidden keys, removed clients and approvers, and new policies that a command has reported as saved. A restore must not
+ * undo them.
+ */
 final class Restrictions {
     /** Each restriction in words, with the test for a token that lacks it. */
     private final Map<String, Predicate<Inventory>> saved = new LinkedHashMap<>();

@@ -171,7 +171,7 @@ final class RowMoves {
                 || !before.grants().containsAll(world.token.grants())) {
             world.fail(Check.QUORUM, "the token believes a forged policy, approver or client", "");
         } else if (believesOtherKeys(world, before)) {
-            world.fail(Check.QUORUM, "the token believes that a key is there, gone or otherwise", "");
+            world.fail(Check.QUORUM, "the token believes a forged or missing row of a key", "");
         } else if (Stream.concat(present.stream(), forged.stream()).anyMatch(RowMoves::isRecorded)
                 && world.honest.once(Account.ROOT, "audit verify").isDone()
                 && world.truth.errors().isEmpty()) {

@@ -55,7 +55,6 @@ record Run(List<Outcome.Kind> outcomes, List<Failure> failures, List<String> ign
 
     /** The symptoms that no known failure explains. */
     List<String> newSymptoms() {
-
         return failures.stream()
                 .filter(failure -> KnownFailure.ALL.stream().noneMatch(each -> each.explains(failure)))
                 .map(Failure::symptom)

@@ -12,7 +12,6 @@ import java.util.Map;
 /** Runs seeds, and sorts their failures into known and new ones. */
 final class Search {
     private final Statistics statistics = new Statistics();
-
     private final Map<KnownFailure, String> firstSeen = new HashMap<>();
     private final Map<String, List<Long>> unknown = new LinkedHashMap<>();
     private final PrintStream out;

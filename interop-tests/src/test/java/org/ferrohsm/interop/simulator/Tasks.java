@@ -280,7 +280,7 @@ final class Tasks {
     static String policyCommand(World world, String text) {
         return "policy apply " + world.newFile("policy", text)
                 + (Rules.parse(text).hasModule()
-                        ? " --module " + Folders.write(world.newPath("module"), Prepared.MODULE)
+                        ? " --module " + Folders.write(world.newPath("module"), Prepared.module())
                         : "");
     }
 
@@ -301,7 +301,8 @@ final class Tasks {
                 .put("policy", world.newFile("policy", policy).toString());
         if (Rules.parse(policy).hasModule()) {
             token.withArray("modules")
-                    .add(Folders.write(world.newPath("module"), Prepared.MODULE).toString());
+                    .add(Folders.write(world.newPath("module"), Prepared.module())
+                            .toString());
         }
         return file.toString();
     }
