@@ -9,13 +9,16 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.ferrohsm.bridge.Bridge;
 import org.ferrohsm.bridge.DebugLog;
 import org.ferrohsm.bridge.handler.Attachment;
@@ -63,6 +66,7 @@ final class Client implements Transport {
     private final Application application;
     private final Bridge bridge;
     private final Cryptoki cryptoki = new DaemonCryptoki(this);
+    private final Set<UUID> seen = new LinkedHashSet<>();
     private @Nullable Session session;
 
     Client(World world, Daemon node, Account account) {
@@ -133,18 +137,24 @@ final class Client implements Transport {
 
     /** The object with a handle, as it is now. */
     Key describe(long handle) {
-        return describe(inside().open(handle, Fault.OBJECT_HANDLE_INVALID));
+        Key key = describe(inside().open(handle, Fault.OBJECT_HANDLE_INVALID));
+        seen.add(key.id());
+        return key;
     }
 
-    /** The objects that a search finds: the stored ones from the oldest, and then the session's. A search has no fixed order. */
+    /** The objects that a search finds: the stored ones from the oldest, and then the session's as they were first seen. */
     List<Key> objects() {
-        List<UUID> stored = storedIds();
-        return LongStream.of(inside().find(Template.EMPTY))
-                .sorted()
+        // Handles are random, and a search has no fixed order.
+        List<Key> found = LongStream.of(inside().find(Template.EMPTY))
                 .mapToObj(handle -> inside().open(handle, Fault.OBJECT_HANDLE_INVALID))
                 .filter(object -> object.objectClass() <= Cko.CKO_SECRET_KEY)
-                .sorted(Comparator.comparing(object -> object.onToken() ? stored.indexOf(object.id()) : stored.size()))
                 .map(this::describe)
+                .sorted(Comparator.comparing(Key::toString).thenComparing(Key::type))
+                .toList();
+        found.forEach(key -> seen.add(key.id()));
+        List<UUID> order = Stream.concat(storedIds().stream(), seen.stream()).toList();
+        return found.stream()
+                .sorted(Comparator.comparing(key -> order.indexOf(key.id())))
                 .toList();
     }
 
