@@ -135,8 +135,8 @@ final class Client implements Transport {
                         .state());
     }
 
-    /** The object with a handle, as it is now. */
-    Key describe(long handle) {
+    /** The object with a handle, as it is now. A new one gets its place in the order of {@link #objects}. */
+    Key notice(long handle) {
         Key key = describe(inside().open(handle, Fault.OBJECT_HANDLE_INVALID));
         seen.add(key.id());
         return key;

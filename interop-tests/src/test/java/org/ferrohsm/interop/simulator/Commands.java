@@ -23,6 +23,9 @@ final class Commands {
     private static final Pattern IN_WORDS =
             Pattern.compile("because the key \"(\\S+)\"[^:]*: (destroy|rotate|resume) it");
 
+    /** A restore can bring back a seal whose file never got to the safe. */
+    private static final Pattern LOST_SEAL = Pattern.compile("seals/(\\S+)\\.key does not exist");
+
     private static final Terminal PERSON = new Terminal() {
         @Override
         public Optional<char[]> secret(String prompt) {
@@ -60,7 +63,11 @@ final class Commands {
                         ADVISED.matcher(text).results().map(found -> found.group(1)),
                         IN_WORDS.matcher(text).results().map(found -> "key " + found.group(2) + " " + found.group(1)))
                 .filter(line -> !line.matches("(daemon|serve|doctor|store salvage|backup restore|.*--help).*"))
-                .distinct()
-                .toList();
+                .distinct().toList(); }
+
+    /** What docs/runbooks/lost-seal.md says for each missing key file that a text names. */
+    static List<String> replacingLostSeals(String text) {
+        return LOST_SEAL.matcher(text).results().map(found -> found.group(1)).distinct()
+                .flatMap(seal -> Stream.of("seal add " + seal + "-new --type file", "seal remove " + seal)).toList();
     }
 }

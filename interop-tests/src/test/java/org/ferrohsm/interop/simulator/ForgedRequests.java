@@ -24,8 +24,8 @@ import org.ferrohsm.core.governance.change.RequestFile;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 
 /**
- * Takes a request to an approver who has no store, and the vote back. Whoever carries the file tries forgeries first. The approver's command must sign
- * none that has been altered, or of which it cannot show everything.
+ * Takes a request to an approver who has no store, and the vote back. Whoever carries the file tries forgeries first.
+ * The approver's command must sign none that has been altered, or of which it cannot show everything.
  */
 final class ForgedRequests {
     private static final int QUORUM_FIELD = 17;
@@ -98,7 +98,7 @@ final class ForgedRequests {
         if (vote.isEmpty()) {
             world.fail(Check.PROGRESS, "an approver cannot sign an exported request", ballot.headline());
         }
-        world.ballots.count(ballot, approver);
+        vote.ifPresent(signed -> world.ballots.count(ballot, approver));
         return vote.map(file -> world.honest.once(Account.APPLICATION, "approval import " + file))
                 .orElse(asked);
     }

@@ -71,10 +71,11 @@ final class Mistakes {
         policy("a quorum that is too large", unreachable, List.of());
         command("apply "
                 + world.newFile("declared", Tasks.withPolicy(world, Tasks.declaration(world, dice), unreachable)));
-        policy("a module that it does not name", next, List.of(Wasm.deciding("i32.const 1")));
+        
 
         ObjectNode changed = (ObjectNode) Rules.parse(next).document();
         byte[] noModule = "no module".getBytes(UTF_8);
+        policy("a module that it does not name", next, List.of(noModule));
         changed.withArray("rules")
                 .add(Rules.parse("""
                 {"name": "new", "keys": {"labels": ["new"]}, "operations": ["sign"], "module": {"sha256": "%s"}}""".formatted(Wasm.sha256(noModule))).document());

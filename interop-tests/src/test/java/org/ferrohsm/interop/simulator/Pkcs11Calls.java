@@ -103,7 +103,7 @@ final class Pkcs11Calls {
     Key newKey() {
         Impossible.unless(last.changesObjects() || last.arguments().contains("made"), "the call makes no key");
         long handle = number == 0 ? object.map(client()::handle).orElse(0L) : number;
-        return client().describe(handle);
+        return client().notice(handle);
     }
 
     /** A nonce signs only once, and a handle among the parameters ends with its node. */
@@ -177,7 +177,7 @@ final class Pkcs11Calls {
     /** An object with the attributes that it has now. */
     private Key present(Key key) {
         long handle = client().handle(key);
-        return handle == 0 ? key : client().describe(handle);
+        return handle == 0 ? key : client().notice(handle);
     }
 
     private Outcome callAll() {

@@ -23,8 +23,7 @@ final class ProgressCheck {
         CHANGED_ROWS
     }
 
-    /** A restore can bring back a seal whose file never got to the safe. The runbook for a lost seal removes it. */
-    private static final Pattern LOST_SEAL = Pattern.compile("seals/(\\S+)\\.key does not exist");
+    
 
     private final World world;
     private Harm harm = Harm.NONE;
@@ -155,12 +154,7 @@ final class ProgressCheck {
         }
         world.say("the trouble is: " + trouble.get(0));
         Commands.advisedIn(String.join(" ", trouble)).forEach(world.honest::run);
-        LOST_SEAL
-                .matcher(String.join(" ", trouble))
-                .results()
-                .map(found -> "seal remove " + found.group(1))
-                .distinct()
-                .forEach(world.honest::run);
+        Commands.replacingLostSeals(String.join(" ", trouble)).forEach(world.honest::run);
         world.awaitSenders();
         return trouble(dice);
     }

@@ -37,7 +37,7 @@ final class SessionKeys {
             KeyUsage.permitSecretKey(List.of(kind.usage()), key);
             handle = client.calls().create(key.build());
         }
-        return client.describe(handle);
+        return client.notice(handle);
     }
 
     /** Makes a key that can be used for a purpose. */
@@ -80,6 +80,6 @@ final class SessionKeys {
                 .put(Cka.CKA_EXTRACTABLE, true)
                 .put(Cka.CKA_ENCRYPT, true)
                 .build();
-        return client.describe(client.calls().generate(MechanismCall.of(Ckm.CKM_AES_KEY_GEN), key));
+        return client.notice(client.calls().generate(MechanismCall.of(Ckm.CKM_AES_KEY_GEN), key));
     }
 }

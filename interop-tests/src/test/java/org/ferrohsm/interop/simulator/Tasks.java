@@ -278,10 +278,11 @@ final class Tasks {
     }
 
     static String policyCommand(World world, String text) {
-        return "policy apply " + world.newFile("policy", text)
-                + (Rules.parse(text).hasModule()
-                        ? " --module " + Folders.write(world.newPath("module"), Prepared.module())
-                        : "");
+        return "policy apply " + world.newFile("policy", text) + moduleFile(world, text).map(" --module "::concat).orElse(""); }
+
+    /** Writes the module that a policy names, if it names one. */
+    private static Optional<String> moduleFile(World world, String policy) {
+        return Rules.parse(policy).hasModule() ? Optional.of(Folders.write(world.newPath("module"), Prepared.module()).toString()) : Optional.empty();
     }
 
     private static Outcome applyFile(World world, Dice dice) {
@@ -299,11 +300,7 @@ final class Tasks {
         ObjectNode file = (ObjectNode) Rules.parse(declaration).document();
         ObjectNode token = file.withObject("/tokens/acme")
                 .put("policy", world.newFile("policy", policy).toString());
-        if (Rules.parse(policy).hasModule()) {
-            token.withArray("modules")
-                    .add(Folders.write(world.newPath("module"), Prepared.module())
-                            .toString());
-        }
+        moduleFile(world, policy).ifPresent(module -> token.withArray("modules").add(module));
         return file.toString();
     }
 
