@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.cbor.RecordFields;
+import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.audit.tlog.SignedNote;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * so that other processes stop too without asking the anchor. Each compares it again, so nobody can stop them with a forged one.
  */
 final class AnchorCheck {
-    /** The last successful comparison, and the size of the largest checkpoint that matched. */
+    /** Until when the anchor had all records at the last comparison, and the size of the largest checkpoint that matched. */
     record Compared(Instant time, long size) {}
 
     private final String anchor;
@@ -109,13 +110,21 @@ final class AnchorCheck {
         }
     }
 
-    void saveCompared(StoreWriter tx, long size) {
+    /** {@code covered} is how many records the anchor is known to have. One that gets no more checkpoints stays at an earlier time. */
+    void saveCompared(StoreWriter tx, long size, long covered) {
         AuditSettings settings = tree.settings();
         RecordFields fields = new RecordFields();
         fields.put(1, 1);
-        fields.put(2, settings.clock().millis());
+        fields.put(2, Math.min(settings.clock().millis(), firstUncovered(tx, covered)));
         fields.put(3, size);
         comparedEntry.put(tx, settings.sealer(tree.log().head(tx).log()), fields);
+    }
+
+    /** The time of a record. One that has been archived or removed counts as very old. */
+    private long firstUncovered(StoreReader tx, long seq) {
+        return seq >= tree.log().head(tx).count()
+                ? Long.MAX_VALUE
+                : Segments.record(tx, seq).map(AuditRecord::wallMillis).orElse(0L);
     }
 
     void forgetCompared(StoreWriter tx) {

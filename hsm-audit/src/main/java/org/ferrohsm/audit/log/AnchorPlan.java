@@ -61,7 +61,12 @@ record AnchorPlan(State state, long pending, Optional<Long> lastTry, long nextCo
         if (pending <= 0 && nanos - nextComparison < 0) {
             return AnchorAction.IDLE;
         }
-        return lastTry.filter(tried -> Math.abs(millis - tried) < RETRY_MILLIS).isPresent()
+        // Another process's failure is only a row of the store, so it does not put a comparison off for long.
+        boolean isOverdue =
+                nanos - nextComparison >= Duration.ofMillis(RETRY_MILLIS).toNanos();
+        return !isOverdue
+                        && lastTry.filter(tried -> Math.abs(millis - tried) < RETRY_MILLIS)
+                                .isPresent()
                 ? AnchorAction.BACK_OFF
                 : AnchorAction.BEGIN_ROUND;
     }

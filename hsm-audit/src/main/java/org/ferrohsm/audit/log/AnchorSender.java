@@ -4,12 +4,14 @@ package org.ferrohsm.audit.log;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.ferrohsm.audit.failure.FailureLog;
 import org.ferrohsm.audit.failure.UnexpectedFailure;
 import org.ferrohsm.audit.log.AnchorPlan.Comparing;
@@ -28,10 +30,14 @@ import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenStore;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares one anchor with the log and then sends it the checkpoints in its spool, by doing what an {@link AnchorPlan} says. It records
  * when that fails and recovers.
+ *
+ * <p>The spool is rows that the database's administrator can write. So a round ends by what the anchor itself has returned or taken, and
+ * sends it the newest checkpoint if it lacks that.
  */
 public final class AnchorSender {
     /** The limit for fetching the anchor's checkpoints, or for sending it one. */
@@ -46,6 +52,9 @@ public final class AnchorSender {
 
     /** A program that ends sooner does not ask a server only to compare. */
     private static final Duration FIRST_COMPARISON = Duration.ofSeconds(1);
+
+    /** How soon a round follows a new checkpoint even if the spool does not show it. */
+    private static final Duration DUE_WITHIN = Duration.ofMinutes(2);
 
     private record View(AnchorSpool.State spooled, AnchorPlan plan) {}
 
@@ -63,6 +72,12 @@ public final class AnchorSender {
     private volatile long nextComparison;
     private volatile AnchorPlan.State state = Resting.WELL;
 
+    /** The size of the largest checkpoint that the anchor has returned to this process, or taken from it. */
+    private volatile long reached;
+
+    /** The newest checkpoint that this process has made or must deliver. Its transaction may have been rolled back. */
+    private volatile @Nullable SignedNote owed;
+
     AnchorSender(Anchor anchor, int capacity, AnchoredTree tree) {
         this.anchor = anchor;
         this.spool = new AnchorSpool(anchor.name(), capacity);
@@ -79,6 +94,19 @@ public final class AnchorSender {
 
     AnchorSpool spool() {
         return spool;
+    }
+
+    long reached() {
+        return reached;
+    }
+
+    /** Has a round make sure that the anchor gets this checkpoint. */
+    void owe(SignedNote checkpoint) {
+        owed = checkpoint;
+        long due = nanos() + DUE_WITHIN.toNanos();
+        if (due - nextComparison < 0) {
+            nextComparison = due;
+        }
     }
 
     Optional<Instant> lastCompared(StoreReader tx) {
@@ -114,7 +142,7 @@ public final class AnchorSender {
     /** Closes the anchor after the current round. Only one that has a later checkpoint is, so that its successor is never empty. */
     CompletableFuture<Optional<String>> startClosing(Anchor.Boundary boundary) {
         return start(() -> {
-            if (store.read(spool::state).kept().size() <= boundary.checkpoint().size()) {
+            if (reached <= boundary.checkpoint().size()) {
                 return Optional.of("it does not have the newest checkpoint");
             }
             String closing = "closing the anchor " + anchor.name();
@@ -215,15 +243,47 @@ public final class AnchorSender {
                 scheduleComparison();
                 yield new Comparing();
             }
-            case COMPARE -> fetchAndCompare(spooled);
+            case COMPARE -> fetchAndCompare(withoutFalseClaim(spooled));
             case SEND_CHECKPOINT -> send(before, spooled);
-            case RECORD_COMPARISON -> {
-                store.write(tx ->
-                        recordComparison(tx, ((Sending) before).comparison().orElseThrow()));
-                yield Resting.WELL;
-            }
+            case RECORD_COMPARISON -> conclude(((Sending) before).comparison().orElseThrow(), spooled);
             case END_ROUND -> Resting.WELL;
         };
+    }
+
+    /** No anchor has got more records from this store than its log has. */
+    private AnchorSpool.State withoutFalseClaim(AnchorSpool.State spooled) {
+        return spooled.kept().size() <= tree.size()
+                ? spooled
+                : store.write(tx -> {
+                    spool.lost(tx);
+                    return spool.state(tx);
+                });
+    }
+
+    private AnchorPlan.State conclude(Comparison comparison, AnchorSpool.State spooled) {
+        try {
+            Optional<SignedNote> missing = missing(comparison);
+            if (missing.isPresent()) {
+                Checkpoint checkpoint =
+                        tree.verified(missing.get(), tree.keys()).orElseThrow();
+                send(missing.get(), checkpoint, spooled.first() - 1, spooled);
+            }
+        } catch (AnchorException e) {
+            return fail(spooled, report(delivering, e));
+        }
+        store.write(tx -> recordComparison(tx, comparison));
+        return Resting.WELL;
+    }
+
+    /** The newest checkpoint, if the anchor has not shown that it has it. One that hands nothing out gets only what this process owes it. */
+    private Optional<SignedNote> missing(Comparison comparison) {
+        String origin = tree.origin();
+        Optional<SignedNote> stored =
+                comparison.matched().isPresent() ? store.read(Checkpoints::stored) : Optional.empty();
+        return Stream.concat(stored.stream(), Stream.ofNullable(owed))
+                .filter(note -> note.claimedSize(origin) > reached
+                        && tree.compare(List.of(note)).matched() > reached)
+                .max(Comparator.comparingLong(note -> note.claimedSize(origin)));
     }
 
     private AnchorPlan.State fetchAndCompare(AnchorSpool.State before) {
@@ -238,6 +298,7 @@ public final class AnchorSender {
         try {
             OptionalLong matched =
                     notes.isEmpty() ? OptionalLong.empty() : OptionalLong.of(compare(notes.get(), before));
+            reached = matched.orElse(reached);
             failures.succeeded(comparing);
             return new Sending(nanos(), Optional.of(new Comparison(before.kept().size(), matched)));
         } catch (AnchorException e) {
@@ -272,6 +333,7 @@ public final class AnchorSender {
     private long compare(List<SignedNote> notes, AnchorSpool.State spooled) throws AnchorException {
         long kept = spooled.kept().size();
         if (notes.isEmpty() && kept > 0) {
+            reached = 0;
             store.write(tx -> {
                 spool.lost(tx);
                 check.forgetCompared(tx);
@@ -286,9 +348,9 @@ public final class AnchorSender {
     }
 
     private boolean recordComparison(StoreWriter tx, Comparison comparison) {
-        boolean agrees = comparison.agrees(spool.state(tx).kept().size(), anchor.checksConsistency());
+        boolean agrees = comparison.agrees(reached, anchor.checksConsistency());
         if (agrees) {
-            check.saveCompared(tx, comparison.matched().orElse(0));
+            check.saveCompared(tx, comparison.matched().orElse(0), reached);
         }
         return agrees;
     }
@@ -322,11 +384,18 @@ public final class AnchorSender {
             store.write(tx -> spool.drop(tx, spooled.first()));
             return;
         }
+        send(note, checkpoint, number, spooled);
+    }
+
+    /** Delivers a checkpoint, which takes the place of those in the spool up to {@code number}. */
+    private void send(SignedNote note, Checkpoint checkpoint, long number, AnchorSpool.State spooled)
+            throws AnchorException {
         Frontier kept = tree.at(checkpoint.size(), spooled.kept());
         calls.call(SEND_LIMIT, () -> {
             anchor.keep(new AnchoredTree.Delivery(tree, note, checkpoint, spooled.kept(), check::requireMatch));
             return true;
         });
+        reached = Math.max(reached, checkpoint.size());
         store.write(tx -> {
             if (spool.state(tx).awaySince() != 0) {
                 tree.log().append(tx, event(AuditAction.ANCHOR_BACK).build());

@@ -28,6 +28,11 @@ final class AnchorSpool {
         }
     });
 
+    /** The largest {@code audit.anchor.spool}. */
+    private static final long MOST_PENDING = 1_000_000;
+
+    private static final long HIGHEST_NUMBER = 1L << 60;
+
     private final String name;
     private final int capacity;
     private final StoreEntry<State> stored;
@@ -47,6 +52,10 @@ final class AnchorSpool {
 
         long pending() {
             return next - first;
+        }
+
+        private boolean isPossible() {
+            return first >= 0 && first <= next && next <= HIGHEST_NUMBER && pending() <= MOST_PENDING;
         }
 
         private RecordFields fields() {
@@ -84,8 +93,9 @@ final class AnchorSpool {
         return name;
     }
 
+    /** Whoever writes to the store can forge it, so it only orders the work. {@link AnchorSender} knows what the anchor has. */
     State state(StoreReader tx) {
-        return stored.get(tx).orElse(State.NEW);
+        return stored.get(tx).filter(State::isPossible).orElse(State.NEW);
     }
 
     boolean isFull(StoreReader tx) {

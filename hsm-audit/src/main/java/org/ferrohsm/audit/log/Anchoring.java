@@ -82,6 +82,7 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
     @Override
     public void made(StoreWriter tx, SignedNote checkpoint) {
         spools.forEach(spool -> spool.add(tx, checkpoint));
+        senders.forEach(sender -> sender.owe(checkpoint));
     }
 
     /** Fails if the log or an anchor has stopped the use of keys. */
@@ -121,20 +122,30 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
         }
     }
 
-    /** When an anchor was last found to agree with the log, by any process. It is not contacted. */
+    /** Until when an anchor was last found to have the log's records, by any process. It is not contacted. */
     public Optional<Instant> lastCompared(String anchor) {
+        return sender(anchor).flatMap(sender -> read(sender::lastCompared));
+    }
+
+    private Optional<AnchorSender> sender(String anchor) {
         return senders.stream()
                 .filter(sender -> sender.spool().name().equals(anchor))
-                .findFirst()
-                .flatMap(sender -> read(sender::lastCompared));
+                .findFirst();
     }
 
     /** Fails with FUNCTION_FAILED unless every anchor has a checkpoint of at least {@code size} records. */
     void requireAnchored(long size) {
-        for (AnchorSpool spool : spools) {
-            if (read(spool::state).kept().size() < size) {
+        if (senders.stream().anyMatch(sender -> sender.reached() < size)) {
+            // Another process may have made and delivered that checkpoint.
+            read(Checkpoints::stored).ifPresent(newest -> senders.forEach(sender -> sender.owe(newest)));
+            deliver();
+        }
+        for (AnchorSender sender : senders) {
+            // The store's own word does not count, because whoever writes to it could have records deleted that no
+            // anchor has.
+            if (sender.reached() < size) {
                 throw Fault.FUNCTION_FAILED.because(
-                        "anchor " + spool.name()
+                        "anchor " + sender.spool().name()
                                 + " does not have the latest checkpoint, so no record was deleted: see `ferrohsm audit anchor`");
             }
         }
@@ -179,6 +190,7 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
      */
     public List<Status> deliver(SignedNote newest) {
         long size = newest.claimedSize(tree.origin());
+        senders.forEach(sender -> sender.owe(newest));
         try {
             tree.store().write(tx -> {
                 spools.stream()
@@ -191,10 +203,13 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
             throw AuditFaults.of(e);
         }
         return deliver().stream()
-                .map(status -> status.problem == null && status.pending == 0 && status.keptSize < size
+                .map(status -> status.problem == null
+                                && sender(status.name)
+                                        .filter(sender -> sender.reached() < size)
+                                        .isPresent()
                         ? new Status(
                                 status.name,
-                                0,
+                                status.pending,
                                 status.dropped,
                                 status.keptSize,
                                 status.awaySince,

@@ -76,7 +76,6 @@ public final class Pruning {
     /** The first half of {@link #archive}, for a caller that reads the records itself. */
     public Segment endSegment() {
         Checkpoints.SegmentEnd end = checkpoints.endSegment();
-        anchoring.deliver();
         anchoring.requireAnchored(end.head().count());
         return new Segment(
                 end.head().count(), end.checkpoint().format(), end.head().encode());
