@@ -25,6 +25,8 @@ REQUEST_FIELDS = {
 }
 # Version 2 adds the caller. Version 3 has the same fields, and accepts passkeys.
 REQUEST_FIELDS_2 = REQUEST_FIELDS | {27: (dict, None, False)}
+# Versions 4 and 5 are 2 and 3 with a separate quorum of the administration.
+REQUEST_FIELDS_4 = REQUEST_FIELDS_2 | {28: (dict, None, False)}
 VOTE_FIELDS = {
     1: (int, None, False), 2: (bytes, 32, False), 3: (int, None, False), 4: (bytes, 32, False), 5: (int, None, False),
     6: (bytes, 64, False),
@@ -92,7 +94,7 @@ class Request:
         if version >= 2:
             end = 4 + int.from_bytes(data[:4], "big")
             data, text = data[4:end], data[end:]
-        value = fields(data, REQUEST_FIELDS, REQUEST_FIELDS_2, REQUEST_FIELDS_2)
+        value = fields(data, REQUEST_FIELDS, REQUEST_FIELDS_2, REQUEST_FIELDS_2, REQUEST_FIELDS_4, REQUEST_FIELDS_4)
         self.data, self.has_its_text = value.get(10), is_about(value, text)
         self.id = str(uuid.UUID(bytes=value[2]))
         self.digest = digest(b"ferrohsm-approval-request-v1", data)
@@ -164,9 +166,15 @@ class Governance:
             if digest is None:
                 return False
             request = self.approved.get(digest)
-            if request is None or request["state"] != "approved":
-                return request is not None or not self.pruned
+            if request is None:
+                return not self.pruned
+            if request["state"] != "approved":
+                # A new version that waits for a place is stored first. The rest of its change follows with the same words.
+                return not (value[10] in ("OBJECT_CHANGE", "KEY_STATE", "OBJECT_DESTROY")
+                            and "change" in detail and detail["change"] == request.get("change"))
             request["done"] = True
+            if value[10] in ("KEY_GENERATE", "KEY_UNWRAP", "OBJECT_CREATE", "OBJECT_COPY"):
+                request["change"] = detail.get("change")
             if value[10] == "CHANGE_APPLY":
                 request["applied"] = value.get(15)
             return False
@@ -176,7 +184,8 @@ class Governance:
         identifier = detail.get("request")
         if step == "REQUEST":
             again = identifier in self.requests or None in digests
-            needed = sum(map(int, re.findall("([0-9]{1,5}) of [^,]+", str(detail.get("quorum", "")))))
+            needed = max(sum(map(int, re.findall("([0-9]{1,5}) of [^,]+", str(detail.get(name, "")))))
+                         for name in ("quorum", "administration"))
             self.requests[identifier] = {
                 "digests": digests, "needed": needed, "persons": {}, "state": "pending", "left": None, "done": False}
             return again

@@ -53,6 +53,7 @@ def set_up():
     file = json.loads(machine.read("ferrohsm.json"))
     token = file["tokens"]["demo"]
     token["clients"]["ci"]["jwt"]["jwks"] = "jwks.json"
+    token["keys"]["nightly"] = {"type": "ec:P-256"}
     for name in "ann", "olga":
         token["people"][name]["keys"] = {name: f"{name}.key.pub"}
     machine.write("ferrohsm.json", json.dumps(file))
@@ -124,6 +125,7 @@ def walk_the_menus():
                 expect(page.locator("main:not([aria-busy]) .tabs a[aria-current]")).to_have_text(tab)
             expect(page.locator("main .note.failed")).to_have_count(0)
     visit(bob, "keys", "It needs the right suspend", "roles-not-allowed")
+    visit(ann, "keys", "No rule guards nightly")
     visit(bob, "policy", "They make only bare signatures", "roles-policy")
     visit(ann, "status", "Keys under a quorum", "roles-status")
 

@@ -5,6 +5,7 @@ package org.ferrohsm.cli;
 import static org.ferrohsm.cli.LineTest.assertContains;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,6 +66,35 @@ class ApplyKmipTest extends KmipFixture {
         exits(0, enrol);
         assertEquals("unchanged", applies(0, " --prune").get("status").asText());
         assertArrayEquals(VALUE, fetch(credential("old.crt"), key));
+    }
+
+    @Test
+    void an_approved_change_takes_no_certificate_that_another_client_has_got_since() throws IOException {
+        edit("policy.json", "\"ferrohsm-policy\": 1", "\"ferrohsm-policy\": 2");
+        edit("policy.json", ", \"operations\": [\"rotate\", \"attributes\"]", "");
+        setUp();
+        edit("ferrohsm.json", "\"clients\": {", """
+                "clients": {"lab": {"owners": ["dba"], "allow": ["kmip"], "keys": ["lab/*"], "kmip": ["new.crt"]},
+                """);
+        String first = applies(17, "").get("request").asText();
+        approve();
+        String enrol = "client kmip db1 --out @/db1 --pin-certificate @/new.crt" + SO;
+        exits(17, enrol);
+        approve();
+        exits(0, enrol);
+        String enrolled = credential("new.crt");
+        exits(
+                0,
+                "client revoke db1 "
+                        + call(admin -> admin.service().identify(enrolled))
+                                .credential()
+                                .id() + SO);
+
+        String second = applies(17, "").get("request").asText();
+
+        assertNotEquals(first, second);
+        approve();
+        assertEquals("applied", applies(0, "").get("status").asText());
     }
 
     @Test

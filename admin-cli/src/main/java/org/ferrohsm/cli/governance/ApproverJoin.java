@@ -217,7 +217,7 @@ public final class ApproverJoin extends Verb {
         return shown.people()
                         .with(key.publicKey())
                         .filter(me -> !Collections.disjoint(
-                                        me.groups(), request.quorum().counts().keySet())
+                                        me.groups(), request.quorum().groups())
                                 && !me.asks(request.subject().requester()))
                         .isPresent()
                 && shown.record()

@@ -75,6 +75,9 @@ record Comparison(String given, Optional<String> form, String why) {
 
     /** What follows "the data". */
     String verdict() {
+        if (why.equals(FileMatch.ONLY_INPUT)) {
+            return "is the content of " + given + ", but " + why;
+        }
         return (matches() ? "matches " : "does NOT match ") + given + (why.isEmpty() ? "" : ": " + why);
     }
 

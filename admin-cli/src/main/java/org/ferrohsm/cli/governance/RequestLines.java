@@ -17,6 +17,7 @@ import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.core.admin.ClientKeyOperations.ListedFile;
 import org.ferrohsm.core.admin.ClientKeyOperations.RequestedFiles;
 import org.ferrohsm.core.admin.JobOrigin;
+import org.ferrohsm.core.admin.KeyFingerprint;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.governance.approval.Emergency;
 import org.ferrohsm.core.governance.approval.Request;
@@ -196,6 +197,7 @@ final class RequestLines {
         if (subject.object() != null) {
             add("Key", subject.object() + ", revision " + subject.objectVersion());
         }
+        KeyFingerprint.in(request.description()).ifPresent(hash -> add("Key hash", hash));
         if (!request.tags().isEmpty()) {
             add("Tags", request.tags());
         }

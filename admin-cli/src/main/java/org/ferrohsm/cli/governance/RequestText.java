@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.ferrohsm.audit.record.Actor;
 import org.ferrohsm.core.admin.JobOrigin;
+import org.ferrohsm.core.admin.KeyFingerprint;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.governance.approval.Emergency;
 import org.ferrohsm.core.governance.approval.Request;
@@ -112,6 +113,7 @@ final class RequestText {
         if (subject.object() != null) {
             fields.put("key", subject.object() + " version " + subject.objectVersion());
         }
+        KeyFingerprint.in(request.description()).ifPresent(hash -> fields.put("publicKeySha256", hash));
         if (subject.mechanism() != null) {
             fields.put("mechanism", Ckm.name(subject.mechanism()));
         }

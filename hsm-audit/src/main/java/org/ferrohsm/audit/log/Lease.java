@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.audit.log;
 
+import java.util.function.Supplier;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 
 /**
  * The right to use a key once. Whoever holds it calls {@link #used} or {@link #failed} once, after the computation and
@@ -33,7 +35,7 @@ public interface Lease {
     }
 
     /**
-     * Asked before each part of a result is computed.
+     * Asked before each part of a result is computed. A lease that {@link #withholds} is asked once, when it has all input, and decides then.
      *
      * @throws org.ferrohsm.core.fault.HsmException FUNCTION_REJECTED if the use may not go on
      */
@@ -52,4 +54,16 @@ public interface Lease {
      * @throws org.ferrohsm.core.fault.HsmException DEVICE_MEMORY or DEVICE_ERROR if that cannot be recorded
      */
     void failed(Fault fault);
+
+    /** Runs a step of the use, and tells this lease if that fails. Having to wait for an approval is no failure. */
+    default <T> T recordingFailure(Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (HsmException e) {
+            if (e.request() == null) {
+                failed(e.fault());
+            }
+            throw e;
+        }
+    }
 }

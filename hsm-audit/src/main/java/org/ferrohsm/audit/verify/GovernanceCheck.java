@@ -108,7 +108,7 @@ final class GovernanceCheck implements MeaningCheck {
         if (request == null) {
             return hasForgotten ? null : "it names an approval that nobody has given";
         }
-        return request.done() ? null : "it names an approval that had already ended";
+        return request.done(event) ? null : "it names an approval that had already ended";
     }
 
     private static String key(byte @Nullable [] digest) {

@@ -8,8 +8,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.jspecify.annotations.Nullable;
@@ -58,25 +58,49 @@ final class RequestHistory {
     private long usesLeft = Long.MAX_VALUE;
     private boolean isDone;
 
+    /** The words of the approved change that has added a key. */
+    private Optional<String> change = Optional.empty();
+
     RequestHistory(AuditEvent opening) {
         subject = opening.requestHash();
         digest = opening.approvalHash();
-        int sum = 0;
-        // A text that was cut tells of fewer: never of more.
-        for (Matcher part = PART.matcher(opening.text("quorum").orElse("")); part.find(); ) {
-            sum += Integer.parseInt(part.group(1));
-        }
-        needed = sum;
+        // One person can count for the rules and for the administration.
+        needed = Math.max(persons(opening, "quorum"), persons(opening, "administration"));
+    }
+
+    /** A text that was cut tells of fewer: never of more. */
+    private static int persons(AuditEvent opening, String detail) {
+        return PART.matcher(opening.text(detail).orElse(""))
+                .results()
+                .mapToInt(part -> Integer.parseInt(part.group(1)))
+                .sum();
     }
 
     boolean isApproved() {
         return state == State.APPROVED;
     }
 
-    /** Notes that what was approved is done; false if that cannot be. */
-    boolean done() {
+    /**
+     * Notes that what was approved is done; false if that cannot be. A new version that waits for a place spends the approval when it is stored.
+     * The rest of its change follows later, with the same words.
+     */
+    boolean done(AuditEvent deed) {
+        if (!isApproved()) {
+            return deed.text("change").isPresent()
+                    && change.equals(deed.text("change"))
+                    && Stream.of(AuditAction.OBJECT_CHANGE, AuditAction.KEY_STATE, AuditAction.OBJECT_DESTROY)
+                            .anyMatch(deed::is);
+        }
         isDone = true;
-        return isApproved();
+        if (Stream.of(
+                        AuditAction.KEY_GENERATE,
+                        AuditAction.KEY_UNWRAP,
+                        AuditAction.OBJECT_CREATE,
+                        AuditAction.OBJECT_COPY)
+                .anyMatch(deed::is)) {
+            change = deed.text("change");
+        }
+        return true;
     }
 
     /** Why this cannot come next, null if it can. */

@@ -119,8 +119,7 @@ public final class RequestViews {
 
     private static boolean canVote(Approver approver, Request request) {
         return !approver.asks(request.subject().requester())
-                && !Collections.disjoint(
-                        approver.groups(), request.quorum().counts().keySet());
+                && !Collections.disjoint(approver.groups(), request.quorum().groups());
     }
 
     public RequestInfo withdraw(ClientCall caller, UUID id) {

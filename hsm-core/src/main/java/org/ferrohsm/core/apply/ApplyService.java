@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.apply;
 
+import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -120,6 +121,9 @@ public final class ApplyService {
         private final TokenKeys keys;
         private final Requester requester;
         private final long count;
+        /** As the rehearsal has found them. */
+        private List<ByteBuffer> claims = List.of();
+
         private final Map<String, NamedKey> named = new TreeMap<>();
 
         Attempt(Session officer, Session user, DeclaredToken file, Options options) {
@@ -174,6 +178,7 @@ public final class ApplyService {
                 steps.prepare(plan, user, named);
                 List<String> grants = changes.rehearse(keys, requester, writer -> {
                     requireSame(plan, writer);
+                    claims = writer.state().claims();
                     steps.accept(writer);
                 });
                 if (options.mode() != Mode.APPLY) {
@@ -210,16 +215,16 @@ public final class ApplyService {
                     return plan.outcome(plan.isComplete ? Status.UNCHANGED : Status.INCOMPLETE, Optional.empty());
                 }
                 Optional<RequestRecord> last = writer.state().request(plan.change());
-                if (isRefused(last)) {
+                if (isRefused(last) || !claims.equals(writer.state().claims())) {
                     throw NamedKeys.conflict();
                 }
-                Optional<UUID> waiting = writer.submit(plan.change(), grants, plan.fetches(), steps.get());
+                Optional<UUID> waiting = writer.submit(plan.change(), grants, plan.remarks(), steps.get());
                 if (waiting.isPresent()) {
                     last.filter(lost -> lost.state() == RequestState.APPROVED)
                             .ifPresent(
                                     lost -> plan.notes.add(
                                             "Request " + lost.request().id()
-                                                    + " was approved, but a key that voted has been replaced or removed since, or has lost its group. The change needs new votes."));
+                                                    + " was approved, but a key that voted has been replaced or removed since, or has lost its group, or the change now grants more. The change needs new votes."));
                     writer.remember(plan.seen);
                     return plan.outcome(Status.PENDING, waiting);
                 }

@@ -2,13 +2,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.apply;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.admin.KeySpec;
 import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.change.Fields;
 import org.ferrohsm.core.governance.change.Kind;
 import org.ferrohsm.core.governance.people.People;
@@ -25,6 +29,23 @@ record KeyQuorums(Plan plan, PolicyDocument policy) {
                 .forEach((label, declared) -> plan.after(Kind.KEY, label)
                         .map(key -> new KeyFacts(Set.copyOf(key.list("tags")), classOf(key), label))
                         .ifPresent(key -> check(key, declared.line())));
+    }
+
+    /** A clause for each key of the file that the change adds or touches, and that no rule guards. A new policy touches them all. */
+    List<String> unguarded() {
+        List<String> clauses = new ArrayList<>();
+        for (String label : policy.hasQuorum() ? plan.file.all(Kind.KEY).keySet() : Set.<String>of()) {
+            plan.after(Kind.KEY, label)
+                    .filter(key -> plan.change().newPolicy().isPresent()
+                            || !plan.held.get(Kind.KEY, label).equals(Optional.of(key)))
+                    .ifPresent(key -> Stream.of(GovernedOperation.SIGN, GovernedOperation.DECRYPT)
+                            .filter(use -> key.list("usage").contains(use.toString())
+                                    && policy.leavesOpen(
+                                            use, new KeyFacts(Set.copyOf(key.list("tags")), classOf(key), label)))
+                            .forEach(use -> clauses.add(
+                                    "the key " + KeyWording.quoted(label) + " can " + use + " WITHOUT approval")));
+        }
+        return clauses;
     }
 
     private void check(KeyFacts key, SourceLine line) {

@@ -37,6 +37,7 @@ import org.ferrohsm.core.protection.PolicyFailures;
 
 /** The change that makes a token what the file declares, and what it leaves alone. It follows from its inputs, and reads nothing. */
 public final class Plan {
+    private static final int MOST_UNGUARDED = 5;
     private static final Fields NEW_ISSUER = Fields.NONE
             .with("algorithm", "ES256")
             .with("max-lifetime", "1h")
@@ -126,9 +127,18 @@ public final class Plan {
         return plan.outcome(plan.isComplete ? Status.PLANNED : Status.INCOMPLETE, Optional.empty());
     }
 
-    /** Which keys clients gain or lose. The gains come first, so that losses cannot push one out of a request. */
-    List<String> fetches() {
-        return Stream.concat(gainedFetches.stream(), lostFetches.stream()).toList();
+    /** Which keys clients gain, which work without approval, and which clients lose. Losses come last, so that they push nothing out of a request. */
+    List<String> remarks() {
+        List<String> unguarded = policy.map(document -> new KeyQuorums(this, document).unguarded())
+                .orElse(List.of());
+        List<String> first =
+                new ArrayList<>(unguarded.stream().limit(MOST_UNGUARDED).toList());
+        if (unguarded.size() > MOST_UNGUARDED) {
+            first.add((unguarded.size() - MOST_UNGUARDED) + " more keys work WITHOUT approval");
+        }
+        return Stream.of(gainedFetches, first, lostFetches)
+                .flatMap(List::stream)
+                .toList();
     }
 
     ChangeText change() {

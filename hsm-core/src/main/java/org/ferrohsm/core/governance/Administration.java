@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -20,8 +21,10 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.approval.ClosingReason;
 import org.ferrohsm.core.governance.approval.Digests;
+import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
+import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.governance.approval.Vote;
 import org.ferrohsm.core.governance.change.ChangeText;
 import org.ferrohsm.core.governance.change.PastChange;
@@ -229,12 +232,18 @@ public final class Administration {
                 return Optional.empty();
             }
             requireReachable(present.get().policy(), after);
-            return governance.perform(tx, state, present.get(), governedAction, hash, work);
+            Optional<HsmException> refusal = governance.perform(tx, state, present.get(), governedAction, hash, work);
+            refusal.ifPresent(waiting -> RequestNotes.keepPeople(tx, state, waiting, after));
+            return refusal;
         });
     }
 
     static byte[] digestOf(People people) {
-        return Digests.of(PEOPLE_PURPOSE, people.encode());
+        return digestOf(people.encode());
+    }
+
+    static byte[] digestOf(byte[] people) {
+        return Digests.of(PEOPLE_PURPOSE, people);
     }
 
     /** A change in a transaction; what it gives is thrown after the commit. */
@@ -294,6 +303,7 @@ public final class Administration {
                 refusal.add(Fault.FUNCTION_REJECTED.because("request " + request + " has expired"));
                 return record;
             }
+            requireNoVeto(tx, state, record.request(), vote);
             RequestRecord next =
                     governance.requestStore().vote(tx, state, voters(tx, state, record), record, vote, events);
             governance.ledger().save(tx, state, events);
@@ -303,6 +313,22 @@ public final class Administration {
             throw refusal.get(0);
         }
         return after;
+    }
+
+    /** A stolen key must not be able to stop its own removal. */
+    private static void requireNoVeto(StoreReader tx, GovernanceState state, Request request, Vote vote) {
+        People people = Governance.people(tx, state);
+        people.with(vote.key())
+                .filter(voter -> vote.verdict() != Verdict.APPROVE)
+                .filter(voter -> RequestNotes.peopleAfter(tx, state, request)
+                        .map(people::onlyLosingKeysIn)
+                        .orElse(Set.of())
+                        .contains(voter.person()))
+                .ifPresent(voter -> {
+                    throw Fault.FUNCTION_REJECTED.because(
+                            voter.name()
+                                    + "'s vote does not count: nobody can stop a change that only removes or replaces their key");
+                });
     }
 
     /** Closes a request for its requester. A review cannot be withdrawn, because it checks on the requester. */

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.governance;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -85,6 +86,13 @@ public final class Changes {
                     .anyMatch(open -> open.state() == RequestState.PENDING
                             && open.request().subject().operation() == GovernedOperation.REVIEW
                             && open.request().subject().object() == null);
+        }
+
+        /** The digests of the token's claims to identities, from which a change's grants follow. */
+        public List<ByteBuffer> claims() {
+            List<ByteBuffer> digests = new ArrayList<>();
+            rows.state().forEachDigest(EntryKind.LASTING_ROW, (id, digest) -> digests.add(digest));
+            return digests;
         }
 
         /** How many changes have been made. */
@@ -191,18 +199,26 @@ public final class Changes {
          * Makes a change if it is approved, or if there is no policy. A token has one open change, so any other ends.
          *
          * @param granted what {@link #rehearse} has returned. Under version 2 of the policy, all of it must fit into the request
-         * @param fetches which keys clients gain or lose. They need not fit, because a policy cannot be applied in parts
+         * @param remarks which keys clients gain or lose, and which work without approval. They need not fit, because a policy cannot be applied in parts
          * @param steps makes those that are not about the policy or the approvers
          * @return the request that it waits for; empty if it has been made
          */
         public Optional<UUID> submit(
-                ChangeText change, List<String> granted, List<String> fetches, Consumer<Writer> steps) {
+                ChangeText change, List<String> granted, List<String> remarks, Consumer<Writer> steps) {
             byte[] digest = change.digest();
             List<AuditEvent.Builder> ended = supersede(
                     request -> !Arrays.equals(request.subject().data(), digest), "another change has taken its place");
+            if (state.policy()
+                    .filter(active -> active.policy().administersEverything())
+                    .isPresent()) {
+                // Votes are bound to the change's text, which does not say whose identity a credential takes.
+                ended.addAll(supersede(
+                        request -> !granted.stream().allMatch(Objects.toString(request.description(), "")::contains),
+                        "the change now grants more than the request says"));
+            }
             Optional<RequestRecord> open =
                     state.request(change).filter(each -> !each.state().isOver());
-            GovernedAction governedAction = action(change, granted, fetches, open);
+            GovernedAction governedAction = action(change, granted, remarks, open);
             People after = change.peopleAfter(state.people());
             Optional<ActivePolicy> deciding = state.policy()
                     .or(() -> change.newPolicy()
@@ -252,7 +268,7 @@ public final class Changes {
 
         /** The result is the same whoever carries a change out, so a node under another account uses the open request too. */
         private GovernedAction action(
-                ChangeText change, List<String> granted, List<String> fetches, Optional<RequestRecord> open) {
+                ChangeText change, List<String> granted, List<String> remarks, Optional<RequestRecord> open) {
             Requester requester = open.map(record -> record.request().subject().requester())
                     .map(id -> new Requester(requestedBy.actor(), requestedBy.purpose(), requestedBy.session(), id))
                     .orElse(requestedBy);
@@ -261,7 +277,7 @@ public final class Changes {
                     requester,
                     AuditAction.CHANGE_APPLY,
                     GovernedOperation.CHANGE,
-                    Grants.after(FirstPolicy.describe(change.summary(), slots, tx, governanceState), fetches, granted));
+                    Grants.after(FirstPolicy.describe(change.summary(), slots, tx, governanceState), remarks, granted));
         }
 
         private List<AuditEvent.Builder> make(

@@ -10,6 +10,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.admin.JobOrigin;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -115,6 +116,13 @@ final class Execution {
                 }
                 return refuse(answers, Reason.QUOTA_EXCEEDED, why, why);
             }
+            if (open == null && !activePolicy.people().canApprove(needs.terms(), subject.requester())) {
+                if (!events.isEmpty()) {
+                    ledger.save(tx, state, events);
+                }
+                String why = unreachable(needs, subject);
+                return refuse(answers, Reason.POLICY_DENIED, why, why);
+            }
             if (open == null || open.state() != RequestState.APPROVED) {
                 return pending(open != null ? join(open) : request(subject, needs.terms()), needs, answers);
             }
@@ -155,6 +163,14 @@ final class Execution {
             done.forEach(event -> audit.append(tx, event.build()));
         }
         return Optional.empty();
+    }
+
+    private String unreachable(Decision.NeedsApproval needs, Subject subject) {
+        return "it needs " + needs.terms().quorum() + " (" + needs.reason() + "), "
+                + (activePolicy.people().canApprove(needs.terms(), RequesterId.NOBODY)
+                        ? "which is not possible without " + subject.requester().describe()
+                                + ", and nobody approves their own request: have somebody else ask"
+                        : "and there are not enough approvers for that: enrol more, or lower a count");
     }
 
     private RequestRecord join(RequestRecord open) {

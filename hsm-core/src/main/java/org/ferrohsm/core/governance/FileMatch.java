@@ -30,6 +30,9 @@ import org.ferrohsm.crypto.mechanism.family.ExternalMu;
  * @param why what an approver should know; empty for an ordinary file, whether it matches or not
  */
 public record FileMatch(Optional<String> form, String why) {
+    /** The {@code why} of a cipher's input. Another IV gives another plaintext, so nobody is told that the request matches. */
+    public static final String ONLY_INPUT = "the IV or other parameters are NOT compared, and change the result";
+
     private static final String X509 = "an unsigned certificate or revocation list";
     private static final int PART = 1 << 16;
 
@@ -96,6 +99,9 @@ public record FileMatch(Optional<String> form, String why) {
                     + " takes this file for a digest, so the signature would be one of another file");
         }
         Optional<String> form = isItself ? Optional.of("byte by byte") : byDigest(data, hashes);
+        if (form.isPresent() && !signs && subject.parameters() != null) {
+            return new FileMatch(form, ONLY_INPUT);
+        }
         return form.isPresent() && signs
                 ? ends.objection(name, mechanism)
                         .map(FileMatch::no)

@@ -110,22 +110,21 @@ public final class Governance {
                 .policy()
                 .decide(action.asks(), action.mechanism(), action.requester().id(), clock.instant());
         if (action.isSplit()) {
-            return decision.and(
+            return decision.withAdministration(
                     activePolicy.policy().administration(), "the policy's own quorum decides on splitting a key");
         }
         Batch batch = action.batch();
         if (batch != null && batch.isAdministered()) {
-            return decision.and(
+            return decision.withAdministration(
                     activePolicy.policy().administration(),
                     "the policy's own quorum decides on the certificate of a protected key");
         }
         if (action.isReplacement()) {
-            return decision.and(
-                    activePolicy.policy().administration(),
-                    "the policy's own quorum decides which key takes its place");
+            return decision.withAdministration(
+                    activePolicy.policy().administration(), "the policy's own quorum decides on this destruction too");
         }
         if (action.action() == AuditAction.SO_PIN_RESET && decision instanceof Decision.Allow) {
-            return decision.and(
+            return decision.withAdministration(
                     activePolicy.policy().administration(), "the policy's own quorum decides who becomes SO");
         }
         return action.recovery() ? activePolicy.policy().forRecovery(decision) : decision;
@@ -152,6 +151,11 @@ public final class Governance {
      */
     public void perform(GovernedAction action, byte[] data, Work work) {
         perform(action, data, null, null, new Execution.Spend(), work);
+    }
+
+    /** Refuses, or opens a request, as {@link #perform(GovernedAction, byte[], Work)} would, but does and spends nothing. */
+    public void require(GovernedAction action, byte[] data) {
+        perform(action, data, null, null, new Execution.Preview(approved -> {}), tx -> List.of());
     }
 
     /**
@@ -281,6 +285,7 @@ public final class Governance {
     public Optional<Kept> kept(UUID token, long id) {
         return store.read(tx -> ledger.read(tx, token)
                 .flatMap(state -> requestStore.all(tx, state).stream()
+                        .filter(record -> record.request().subject().object() != null)
                         .map(record -> record.request().id())
                         .filter(request -> request.getMostSignificantBits() == id
                                 || request.getMostSignificantBits() >>> Integer.SIZE == id)

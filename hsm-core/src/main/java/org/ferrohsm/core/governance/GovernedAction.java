@@ -6,14 +6,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.KeyDetails;
 import org.ferrohsm.core.admin.JobOrigin;
+import org.ferrohsm.core.admin.KeyFingerprint;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
@@ -45,6 +48,7 @@ import org.jspecify.annotations.Nullable;
  * @param given what its answer gives beside what it is called
  * @param recovery whether the key's state allows it only with the approval of the policy's administration
  * @param more the other keys that it is done to, whose rules apply as well
+ * @param remarks what approvers read after the description. An approval is not bound to them
  * @param batch null unless it is signatures that are approved together
  */
 public record GovernedAction(
@@ -60,8 +64,8 @@ public record GovernedAction(
         ImpliedOperations given,
         boolean recovery,
         List<HsmObject> more,
+        List<String> remarks,
         @Nullable Batch batch) {
-
     private static final int LONGEST_DESCRIPTION = 24_000;
 
     /** An operation on the token itself, such as a change of its policy. */
@@ -101,6 +105,7 @@ public record GovernedAction(
                 ImpliedOperations.NOTHING,
                 false,
                 List.of(),
+                List.of(),
                 null);
     }
 
@@ -119,6 +124,26 @@ public record GovernedAction(
                 implied,
                 recovery,
                 more,
+                remarks,
+                batch);
+    }
+
+    /** A copy with one more remark for approvers. */
+    public GovernedAction noting(String remark) {
+        return new GovernedAction(
+                token,
+                requester,
+                action,
+                operation,
+                key,
+                other,
+                mechanism,
+                parameters,
+                description,
+                given,
+                recovery,
+                more,
+                Stream.concat(remarks.stream(), Stream.of(remark)).toList(),
                 batch);
     }
 
@@ -152,6 +177,7 @@ public record GovernedAction(
                 given,
                 recovery,
                 more,
+                remarks,
                 batch);
     }
 
@@ -171,8 +197,13 @@ public record GovernedAction(
     }
 
     private String inWords() {
-        return Objects.requireNonNullElse(
-                words(false), operation + " once with " + KeyWording.version(Objects.requireNonNull(key)));
+        return Objects.requireNonNullElseGet(words(false), this::once);
+    }
+
+    private String once() {
+        return operation
+                + (operation == GovernedOperation.DESTROY ? " " : " once with ")
+                + KeyWording.version(Objects.requireNonNull(key));
     }
 
     /** A copy without the data. */
@@ -204,7 +235,7 @@ public record GovernedAction(
         return action == AuditAction.KEY_SHARE && operation == GovernedOperation.EXPORT;
     }
 
-    /** Whether a key is destroyed so that another can take its protected name. */
+    /** Whether it is a destruction that needs the administration too, such as one that gives a protected name to another key. */
     boolean isReplacement() {
         return action == AuditAction.OBJECT_CHANGE && operation == GovernedOperation.DESTROY;
     }
@@ -246,14 +277,38 @@ public record GovernedAction(
         return other == null ? null : CallBytes.digest(CallBytes.key(other));
     }
 
-    /** A request's description. An activation does not get the words of its first call: it also serves other data, and the client's other jobs. */
+    /**
+     * A request's description. An activation does not get the words of its first call: it also serves other data, and the client's other jobs.
+     *
+     * @param uses null unless it is an activation
+     */
     @Nullable
-    String forRequest(boolean opensKey) {
-        String text = describe(opensKey);
-        if (text != null && text.getBytes(StandardCharsets.UTF_8).length > LONGEST_DESCRIPTION) {
+    String forRequest(@Nullable Long uses) {
+        String text = describe(uses != null);
+        Optional<String> fingerprint = fingerprint();
+        if (text == null && remarks.isEmpty() && fingerprint.isEmpty()) {
+            return null;
+        }
+        String action = Objects.requireNonNullElseGet(text, () -> uses == null ? once() : activation(uses));
+        String noted = action + remarks.stream().map("; "::concat).collect(Collectors.joining());
+        if (noted.getBytes(StandardCharsets.UTF_8).length > LONGEST_DESCRIPTION) {
             throw Fault.DATA_LEN_RANGE.because("this is too much to show to approvers in one request: do it in parts");
         }
-        return text;
+        return fingerprint.map(hash -> KeyFingerprint.after(noted, hash)).orElse(noted);
+    }
+
+    /** That of the one private key which the action is about. */
+    private Optional<String> fingerprint() {
+        return Optional.ofNullable(key)
+                .filter(each -> each.holdsSecret() && other == null && more.isEmpty())
+                .map(each -> each.attributes().bytes(Cka.CKA_PUBLIC_KEY_INFO))
+                .filter(info -> info.length > 0)
+                .map(KeyWording::fingerprint);
+    }
+
+    private String activation(long uses) {
+        return operation + " any data, up to " + uses + " times, with "
+                + KeyWording.version(Objects.requireNonNull(key));
     }
 
     private @Nullable String describe(boolean opensKey) {
@@ -281,8 +336,7 @@ public record GovernedAction(
         }
         Set<GovernedOperation> gives = new TreeSet<>(given.operations());
         gives.remove(GovernedOperation.UNWRAP);
-        String use =
-                operation + (operation == GovernedOperation.DESTROY ? " " : " once with ") + KeyWording.version(key);
+        String use = once();
         if (given.why() == Ask.Why.GIVEN && !gives.isEmpty()) {
             return use + ", which gives "
                     + gives.stream().map(GovernedOperation::toString).collect(Collectors.joining(", ")) + " too";

@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.approval.Digests;
 import org.ferrohsm.core.governance.approval.RequestRecord;
@@ -18,15 +19,25 @@ import org.ferrohsm.core.governance.content.SignedInput;
 import org.ferrohsm.core.governance.module.Message;
 import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.store.api.StoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A use of a key that a policy decides on. Its input is known only at its end, so that is where the approval is spent or a request
- * is opened, before any result leaves.
+ * A use of a key that a policy decides on. Its input is known only at its end, so that is where the approval is spent or a request is opened,
+ * before the key computes. A failure after that spends the approval too, or one approval would buy any number of answers.
  */
 public final class GovernedUse implements Lease {
     /** Precedes the data in its digest. */
     public static final String DATA = "ferrohsm-approval-data-v1";
+
+    private enum Stage {
+        OPEN,
+        /** It was refused or has to wait, and that is on record. */
+        REFUSED,
+        /** The key may compute, and the approval is spent with the result or with the failure. */
+        PERMITTED,
+        SPENT
+    }
 
     private final Governance governance;
     private GovernedAction action;
@@ -46,6 +57,9 @@ public final class GovernedUse implements Lease {
     private boolean isDescribed;
     private boolean isDeferred;
     private boolean isCertificate;
+    private boolean stores;
+    private Stage stage = Stage.OPEN;
+    private Runnable approved = () -> {};
 
     public GovernedUse(Governance governance, GovernedAction action) {
         this.governance = governance;
@@ -85,6 +99,12 @@ public final class GovernedUse implements Lease {
     /** Hands the data to {@code signed}, and tells approvers what that makes of them. */
     public GovernedUse signing(@Nullable SignedInput signed) {
         input = signed;
+        return this;
+    }
+
+    /** Adds a remark for approvers. */
+    public GovernedUse noting(String remark) {
+        action = action.noting(remark);
         return this;
     }
 
@@ -156,23 +176,51 @@ public final class GovernedUse implements Lease {
         return true;
     }
 
+    /** Runs {@code effect} once the use is approved, before the key computes. */
+    public GovernedUse whenApproved(Runnable effect) {
+        approved = effect;
+        return this;
+    }
+
+    /** Whether people decide on it in any case, and not only a limit or a module. */
+    public boolean needsVotes() {
+        ActivePolicy active = governance.activePolicy(action.token());
+        Decision decision = active == null ? null : governance.decide(active, action);
+        return (decision instanceof Decision.AsksModules asks ? asks.otherwise() : decision)
+                instanceof Decision.NeedsApproval;
+    }
+
+    /** Says that {@link #used(Governance.Work)} will store the result. */
+    public GovernedUse storing() {
+        stores = true;
+        return this;
+    }
+
     @Override
-    public void used() {
-        if (isDeferred) {
+    public void goOn() {
+        if (stores || isDeferred) {
             approval();
+            stage = Stage.PERMITTED;
         } else {
             used(tx -> List.of());
         }
     }
 
-    /** Makes {@link #used()} only check the approval. The result must stay in the core until {@link RowUpdates} has spent that. */
+    @Override
+    public void used() {
+        if (stage != Stage.SPENT && !isDeferred) {
+            used(tx -> List.of());
+        }
+    }
+
+    /** Has the approval only checked. The result must stay in the core until {@link RowUpdates} has spent that. */
     public GovernedUse deferred() {
         isDeferred = true;
         return this;
     }
 
     void usedFor(Execution.SpendOnBook change) {
-        governance.perform(action, endInput(), message, newest, change, tx -> List.of(action.event(action.action())));
+        decide(change, tx -> List.of(action.event(action.action())));
     }
 
     /**
@@ -181,9 +229,9 @@ public final class GovernedUse implements Lease {
      * @throws org.ferrohsm.core.fault.HsmException FUNCTION_REJECTED if it is not allowed, or not approved
      */
     public void used(Governance.Work work) {
-        byte[] digest = endInput();
+        endInput();
         Optional<RequestRecord> ofCertificate = isCertificate ? approval() : Optional.empty();
-        governance.perform(action, digest, message, newest, new Execution.Spend(), tx -> {
+        decide(new Execution.Spend(), tx -> {
             List<AuditEvent.Builder> events = new ArrayList<>();
             Batch batch = action.batch();
             for (Map<String, String> details : batch == null ? List.of(Map.<String, String>of()) : batch.details()) {
@@ -197,19 +245,33 @@ public final class GovernedUse implements Lease {
             events.addAll(work.run(tx));
             return events;
         });
+        stage = Stage.SPENT;
+        approved.run();
         ofCertificate.ifPresent(approval -> governance.signedCertificates().remember(action, approval));
     }
 
     /** Refuses, or opens a request, as {@link #used} would, but spends and counts nothing. Empty if the use needs no approval. */
     public Optional<RequestRecord> approval() {
-        byte[] digest = endInput();
-        List<RequestRecord> approved = new ArrayList<>();
-        governance.perform(action, digest, message, newest, new Execution.Preview(approved::add), tx -> List.of());
-        return approved.stream().findFirst();
+        List<RequestRecord> found = new ArrayList<>();
+        decide(new Execution.Preview(found::add), tx -> List.of());
+        approved.run();
+        return found.stream().findFirst();
+    }
+
+    private void decide(Execution.Mode mode, Governance.Work work) {
+        try {
+            guard.run();
+            governance.perform(action, endInput(), message, newest, mode, work);
+            stage = stage == Stage.REFUSED ? Stage.OPEN : stage;
+        } catch (HsmException e) {
+            // A refusal of the result spends the approval like any other failure. A full or broken store does not.
+            boolean isOfResult = e.request() == null && !(e.getCause() instanceof StoreException);
+            stage = stage == Stage.PERMITTED && isOfResult ? stage : Stage.REFUSED;
+            throw e;
+        }
     }
 
     private byte[] endInput() {
-        guard.run();
         byte[] digest = bound;
         if (digest == null) {
             digest = data.digest();
@@ -231,6 +293,13 @@ public final class GovernedUse implements Lease {
 
     @Override
     public void failed(Fault fault) {
-        governance.failed(action, fault);
+        // A fault of the store or of a place says nothing of the key, and the call can be repeated.
+        if (stage == Stage.PERMITTED && fault != Fault.DEVICE_ERROR) {
+            // If another call has spent the approval meanwhile, this one is refused, and its failure does not show.
+            used(tx -> List.of());
+        }
+        if (stage != Stage.REFUSED) {
+            governance.failed(action, fault);
+        }
     }
 }

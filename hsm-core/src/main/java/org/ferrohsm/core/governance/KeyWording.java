@@ -5,6 +5,7 @@ package org.ferrohsm.core.governance;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Set;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.ck.Cka;
@@ -63,6 +64,12 @@ public final class KeyWording {
         String all = String.join(", ", names);
         String shown = ShownText.cut(all, LONGEST_IN_REQUEST);
         return shown.equals(all) ? all : shown + ", " + names.size() + " in all, of which the last are NOT SHOWN";
+    }
+
+    /** The copies that the destruction of a key leaves. */
+    public static String stayingCopies(List<HsmObject> copies) {
+        String labels = some(copies.stream().map(KeyWording::quoted).toList());
+        return copies.size() == 1 ? "its copy " + labels + " stays" : "its copies " + labels + " stay";
     }
 
     /** A label that ends where its quotes do. */

@@ -15,15 +15,16 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.approval.Digests;
+import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
-import org.ferrohsm.core.governance.approval.Subject;
 import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
@@ -256,13 +257,15 @@ public final class Registry {
         // Under version 1, a node of release 1.0.0 must find the same request, and knows no grants.
         Change bound = policy.get().policy().administersEverything() ? change.boundInFull() : change;
         GovernedOperation operation = isCredential ? GovernedOperation.CREDENTIAL : GovernedOperation.PEOPLE;
-        return governance.perform(
+        Optional<HsmException> refusal = governance.perform(
                 tx,
                 state,
                 policy.get(),
                 action(state, requestedBy, action, operation, change),
                 digest(bound),
                 writer -> store(writer, rows, requestedBy, action, bound));
+        refusal.ifPresent(waiting -> RequestNotes.keepRow(tx, state, waiting, change.row));
+        return refusal;
     }
 
     /** Stores a row without asking anybody, and returns the records of that. */
@@ -274,8 +277,24 @@ public final class Registry {
                 .event(action)
                 .requestHash(digest(change))
                 .detail("change", change.description));
+        if (change.needsApproval && action == AuditAction.CLIENT_CHANGE) {
+            // Those who have voted before have not agreed to undo this.
+            endRequests(
+                    tx,
+                    rows.state,
+                    request -> RequestNotes.replaces(tx, rows.state, request, change.row),
+                    "the client has changed since it was requested",
+                    events);
+        }
         if (!change.leaving.isEmpty()) {
-            endRequests(tx, rows.state, change.leaving, events);
+            // A later client with the same name must not inherit them. A review checks on the requester, so it stays.
+            endRequests(
+                    tx,
+                    rows.state,
+                    request -> request.subject().requester().account().equals(change.leaving)
+                            && request.subject().operation() != GovernedOperation.REVIEW,
+                    "its requester has been removed",
+                    events);
             // Nor may a later client with the same name go on with its programs' sessions.
             LoginMark.change(tx, rows.state.token(), new Holder(Role.USER, change.leaving), new SecureRandom());
         }
@@ -295,20 +314,15 @@ public final class Registry {
         return Digests.of("ferrohsm-service-change-v1", change.description.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A later client with the same name must not inherit them. A review checks on the requester, so it stays. */
-    private void endRequests(StoreWriter tx, GovernanceState state, String login, List<AuditEvent.Builder> events) {
+    private void endRequests(
+            StoreWriter tx,
+            GovernanceState state,
+            Predicate<Request> which,
+            String why,
+            List<AuditEvent.Builder> events) {
         for (RequestRecord record : governance.requestStore().all(tx, state)) {
-            Subject subject = record.request().subject();
-            if (subject.requester().account().equals(login) && subject.operation() != GovernedOperation.REVIEW) {
-                governance
-                        .requestStore()
-                        .end(
-                                tx,
-                                state,
-                                record,
-                                RequestState.Event.SUPERSESSION,
-                                "its requester has been removed",
-                                events);
+            if (which.test(record.request())) {
+                governance.requestStore().end(tx, state, record, RequestState.Event.SUPERSESSION, why, events);
             }
         }
     }

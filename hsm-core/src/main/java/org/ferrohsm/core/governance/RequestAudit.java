@@ -26,7 +26,8 @@ final class RequestAudit {
         AuditEvent.Builder event = about(governedAction.event(AuditAction.APPROVAL_REQUEST), record)
                 .detail("operation", subject.operation().toString())
                 .detail("requester", subject.requester().text())
-                .detail("quorum", request.quorum().toString());
+                .detail("quorum", request.quorum().parts().get(0).toString());
+        request.quorum().parts().stream().skip(1).forEach(part -> event.detail("administration", part.toString()));
         HsmObject key = governedAction.key();
         if (key != null && !key.holdsSecret()) {
             event.detail("class", Cko.name(key.objectClass()));

@@ -131,7 +131,7 @@ final class RequestStore {
                 subject,
                 governedAction.label(),
                 governedAction.tags(),
-                governedAction.forRequest(uses != null),
+                governedAction.forRequest(uses),
                 governedAction.requester().purpose().isEmpty()
                         ? null
                         : governedAction.requester().purpose(),

@@ -12,6 +12,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.module.Message;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.SharedKey;
 import org.ferrohsm.crypto.object.VersionId;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param data digest of what the key is used on
  * @param requester who asked
  * @param result what the use gives, sealed
+ * @param isOutcome whether {@code result} can also be a failure, and is padded
  * @param message what modules see of it, sealed; null if the policy has none
  */
 public record SavedUse(
@@ -41,9 +43,13 @@ public record SavedUse(
         byte[] data,
         RequesterId requester,
         byte[] result,
+        boolean isOutcome,
         byte @Nullable [] message) {
     private static final long FORMAT = 1;
     private static final long FORMAT_WITH_MESSAGE = 2;
+    /** What an outcome adds to the format's number. */
+    private static final long WITH_OUTCOME = 2;
+
     private static final int DIGEST = 32;
 
     /** The use as its own process has it; {@code null} where it cannot go on elsewhere, since the key cannot. */
@@ -63,6 +69,7 @@ public record SavedUse(
                         data,
                         governedAction.requester().id(),
                         result,
+                        !SharedKey.is(key.attributes()),
                         message);
     }
 
@@ -81,7 +88,7 @@ public record SavedUse(
 
     byte[] encode() {
         RecordFields fields = new RecordFields();
-        fields.put(1, message == null ? FORMAT : FORMAT_WITH_MESSAGE);
+        fields.put(1, (message == null ? FORMAT : FORMAT_WITH_MESSAGE) + (isOutcome ? WITH_OUTCOME : 0));
         fields.put(2, function);
         fields.put(3, action.name());
         fields.put(4, operation.name());
@@ -99,7 +106,9 @@ public record SavedUse(
     static SavedUse decode(byte[] bytes) {
         try {
             RecordFields fields = RecordFields.parseSealed(bytes);
-            long format = fields.number(1);
+            long number = fields.number(1);
+            boolean isOutcome = number > FORMAT_WITH_MESSAGE;
+            long format = number - (isOutcome ? WITH_OUTCOME : 0);
             if (format != FORMAT && format != FORMAT_WITH_MESSAGE) {
                 throw new CborException("unsupported format version");
             }
@@ -114,6 +123,7 @@ public record SavedUse(
                     fields.bytes(9, DIGEST),
                     RequesterId.parse(fields.text(10)),
                     fields.anyBytes(11),
+                    isOutcome,
                     format == FORMAT ? null : fields.anyBytes(12));
             fields.requireNoMore();
             return saved;

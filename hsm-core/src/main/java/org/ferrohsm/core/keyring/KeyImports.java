@@ -178,7 +178,8 @@ record KeyImports(NamedKeys named) {
         long handle = session.access().stored(unwrapper(caller));
         return Change.unwrap(
                 template.build(),
-                whole -> named.keys().newUnwrapped(session, call, handle, wrapped.ciphertext(), whole),
+                (whole, effects) ->
+                        named.keys().newUnwrapped(session, call, handle, wrapped.ciphertext(), whole, effects),
                 publicKey);
     }
 

@@ -79,8 +79,9 @@ final class KeyTransfers {
                 .build();
         Change change = Change.unwrap(
                 template,
-                whole -> named.keys()
-                        .newUnwrapped(caller.session(), algorithm.call(), unwrappingKey, unwrap.wrapped(), whole),
+                (whole, effects) -> named.keys()
+                        .newUnwrapped(
+                                caller.session(), algorithm.call(), unwrappingKey, unwrap.wrapped(), whole, effects),
                 key -> {
                     requireType(key, unwrap);
                     return type == KeyType.RSA && uses.contains(KeyUsage.DECRYPT)

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
@@ -167,16 +168,17 @@ final class Additions {
     }
 
     void unwrap(
-            Function<Template, KeyService.Unwrapped> unwrapper,
+            BiFunction<Template, String, KeyService.Unwrapped> unwrapper,
             Template template,
             Function<HsmObject, Optional<Template>> open) {
         next.begin(false);
         Rotations.requireImportable(draft);
-        KeyService.Unwrapped made = unwrapper.apply(named(template, id(template)));
+        KeyService.Unwrapped made =
+                unwrapper.apply(named(template, id(template)), EffectText.ofAddition(draft, next.number()));
+        draft.use = Optional.of(made.lease());
         HsmObject secret = draft.change.own(made.key());
         next.recognise(secret, !template.contains(Cka.CKA_ID), false);
         next.begin(false);
-        draft.use = Optional.of(made.lease());
         List<HsmObject> objects = new ArrayList<>(List.of(secret));
         open.apply(secret).ifPresent(half -> objects.add(0, publicKey(half, secret)));
         draft.change.insert(AuditAction.KEY_UNWRAP, add(objects)).mechanism(made.mechanism());

@@ -16,6 +16,7 @@ import org.ferrohsm.core.governance.CallBytes;
 import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.core.service.OpenPgpEntry;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.VersionId;
@@ -30,7 +31,10 @@ final class Approvals {
         boolean certifies = !draft.certificates.isEmpty();
         String text = certifies ? effects + ": " + draft.certificates.text() : effects;
         // A destruction that is recorded as a change needs the administration too.
-        AuditAction action = draft.needsAdministration || certifies
+        AuditAction action = draft.needsAdministration
+                        || certifies
+                        || draft.disposed.stream()
+                                .anyMatch(object -> destructionOf(draft, object) == AuditAction.OBJECT_CHANGE)
                 ? AuditAction.OBJECT_CHANGE
                 : draft.has(Action.TRASH) ? AuditAction.KEY_STATE : AuditAction.OBJECT_DESTROY;
         Optional<GovernedAction> destruction = governed(draft, action, GovernedOperation.DESTROY, draft.disposed, text);
@@ -186,6 +190,10 @@ final class Approvals {
                 .governance()
                 .decide(
                         draft.policy.orElseThrow(),
-                        draft.action(AuditAction.OBJECT_DESTROY, GovernedOperation.DESTROY, object, null));
+                        draft.action(destructionOf(draft, object), GovernedOperation.DESTROY, object, null));
+    }
+
+    private static AuditAction destructionOf(Draft draft, HsmObject object) {
+        return OpenPgpEntry.destructionOf(draft.session, draft.policy.orElse(null), object);
     }
 }

@@ -30,8 +30,8 @@ import org.ferrohsm.core.governance.approval.ShownText;
 import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.named.ProtectedCertificates.Holder;
-import org.ferrohsm.core.service.CertificateApproval;
 import org.ferrohsm.core.service.Gate;
+import org.ferrohsm.core.service.ObjectApproval;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.primitive.Binding;
@@ -53,7 +53,7 @@ final class CertificateChanges {
     private final List<X509Certificate> chain = new ArrayList<>();
 
     /** For a call of PKCS#11. */
-    static Optional<CertificateApproval> approval(
+    static Optional<ObjectApproval> approval(
             NameGuard guard, Session session, AuditAction action, @Nullable HsmObject before, List<HsmObject> after) {
         UUID token = session.access().token();
         ActivePolicy active = guard.governance().activePolicy(token);
@@ -82,7 +82,7 @@ final class CertificateChanges {
             // A destruction that is recorded as a change needs its rules and the administration too.
             governed = changes.action(session, AuditAction.OBJECT_CHANGE, GovernedOperation.DESTROY, before);
         }
-        return Optional.of(new CertificateApproval(guard.governance(), governed, CallBytes.digest(changes.bytes())));
+        return Optional.of(new ObjectApproval(guard.governance(), governed, CallBytes.digest(changes.bytes())));
     }
 
     private GovernedAction action(

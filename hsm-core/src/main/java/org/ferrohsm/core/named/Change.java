@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.ferrohsm.core.admin.KeyOperations.Transition;
@@ -104,12 +105,12 @@ public final class Change {
     }
 
     /**
-     * Adds the key that {@code unwrapper} makes of the template, once that has been given its name, and the public key whose template
-     * {@code publicKey} makes of it.
+     * Adds an unwrapped key, and the public key whose template {@code publicKey} makes of it. {@code unwrapper} gets the template with the
+     * key's name, and the words for approvers.
      */
     public static Change unwrap(
             Template template,
-            Function<Template, KeyService.Unwrapped> unwrapper,
+            BiFunction<Template, String, KeyService.Unwrapped> unwrapper,
             Function<HsmObject, Optional<Template>> publicKey) {
         return new Change(draft -> new Additions(draft).unwrap(unwrapper, template, publicKey));
     }

@@ -47,9 +47,6 @@ public final class CleanKeys {
     /** No index finds every spelling of a name, so a token with at most this many objects is read whole. */
     private static final int FEW_OBJECTS = 200;
 
-    /** How many labels of versions to come are looked up, where the whole token is not read. */
-    private static final int LABELS_AHEAD = 8;
-
     private static final String COMPAT =
             "the profile compat lets a program read or copy a key without asking the policy:"
                     + " use a token with the profile default or strict";
@@ -97,7 +94,7 @@ public final class CleanKeys {
                             .map(Version::key)
                             .filter(check::isProtected)
                             .toList();
-                    return check.inspectNearby(versions).getOrDefault(name, List.of());
+                    return check.inspectNearby(versions, other -> false).getOrDefault(name, List.of());
                 })
                 .orElse(List.of());
     }
@@ -137,7 +134,10 @@ public final class CleanKeys {
         if (keys.stream().anyMatch(check::isRetagged)) {
             return check.admitAll(check.keys(check::arrives));
         }
-        check.require(check.inspectNearby(keys));
+        TokenAccess access = session.access();
+        check.require(check.inspectNearby(
+                keys,
+                name -> access.store().read(tx -> guard.unusualLabels(access).has(tx, name))));
         return tx -> true;
     }
 
@@ -245,7 +245,7 @@ public final class CleanKeys {
         return findings.result();
     }
 
-    private Map<String, List<String>> inspectNearby(List<HsmObject> keys) {
+    private Map<String, List<String>> inspectNearby(List<HsmObject> keys, Predicate<String> hasUnusualLabel) {
         Findings findings = new Findings(keys);
         for (HsmObject key : keys) {
             findings.inspect(key);
@@ -255,11 +255,15 @@ public final class CleanKeys {
             }
             NamedKey named = NamedKey.of(rows, key);
             boolean isNewName = !named.name().isEmpty() && !wasChecked(named);
-            if (isNewName && hasFewObjects()) {
+            if (isNewName && (hasFewObjects() || hasUnusualLabel.test(named.name()))) {
                 forEachObject(findings::inspectNeighbour);
             } else if (isNewName) {
                 places.add(Rows.having(Cka.CKA_LABEL, named.name() + " "));
-                LongStream.rangeClosed(Math.max(1, named.highest() - LABELS_AHEAD), named.highest() + LABELS_AHEAD)
+                int nearby = UnusualLabels.FIRST_VERSIONS;
+                LongStream.concat(
+                                LongStream.rangeClosed(1, nearby),
+                                LongStream.rangeClosed(
+                                        Math.max(nearby + 1, named.highest() - nearby), named.highest() + nearby))
                         .forEach(number -> places.add(Rows.having(Cka.CKA_LABEL, named.name() + "@" + number)));
             }
             rows.find(places.toArray(Template[]::new)).forEach(findings::inspectNeighbour);

@@ -8,8 +8,11 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.core.admin.NamedKeyOperations.Action;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.ActivePolicy;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.token.KeyStates;
 import org.ferrohsm.crypto.object.HsmObject;
@@ -46,6 +49,29 @@ final class Copies {
                 draft.steps.add(Step.of(step.action, null, copy, ""));
             }
         }
+    }
+
+    /** Tells approvers that a protected key outlasts its destruction under another label. A client must not learn labels. */
+    static void showStaying(Draft draft) {
+        draft.policy
+                .map(ActivePolicy::policy)
+                .filter(policy -> draft.authority == Authority.USER)
+                .ifPresent(policy -> {
+                    for (Step step : draft.steps(Action.DESTROY, Action.TRASH)) {
+                        List<HsmObject> staying = policy.protects(GovernedAction.facts(step.object()))
+                                ? ArrivingKeys.originals(draft.named.guard(), draft.session, policy, step.object())
+                                        .filter(copy -> !draft.change.deletes(copy)
+                                                && draft.session
+                                                        .access()
+                                                        .confinement()
+                                                        .sees(copy))
+                                        .toList()
+                                : List.of();
+                        if (!staying.isEmpty()) {
+                            draft.remarks.add(KeyWording.stayingCopies(staying));
+                        }
+                    }
+                });
     }
 
     private static HsmException refusal(List<HsmObject> copies) {

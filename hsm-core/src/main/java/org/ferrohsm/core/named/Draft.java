@@ -4,6 +4,7 @@ package org.ferrohsm.core.named;
 
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -61,7 +62,7 @@ final class Draft implements AutoCloseable {
     /** Whether the states that change were asked for, and do not just follow from a rotation. */
     boolean isMove;
 
-    /** Whether a key takes a protected name, or leaves a rule, in a way that the approval of a rotation does not cover. */
+    /** Whether a key takes a protected name, or a protected key changes, in a way that the approval of a rotation or a destruction does not cover. */
     boolean needsAdministration;
 
     /** Whether the version that is added is an older one that comes back, and so replaces nothing. */
@@ -72,6 +73,9 @@ final class Draft implements AutoCloseable {
 
     /** What approvers must know of a key that is renamed to a protected name. */
     String remark = "";
+
+    /** What approvers must know beyond the effects, such as the copies of a key. */
+    final Set<String> remarks = new LinkedHashSet<>();
 
     /** The version whose place a new one takes. */
     Optional<HsmObject> replaced = Optional.empty();
@@ -129,6 +133,13 @@ final class Draft implements AutoCloseable {
 
     boolean has(Action... actions) {
         return !steps(actions).isEmpty();
+    }
+
+    /** Whether the policy's administration decides on every change of a key. Its flags then do not bind the administration. */
+    boolean isAdministered(HsmObject key) {
+        return (authority == Authority.USER || authority == Authority.CHANGE)
+                && policy.filter(active -> active.policy().administersChangesOf(GovernedAction.facts(key)))
+                        .isPresent();
     }
 
     /** Whether a version is destroyed, or leaves the key. */

@@ -63,14 +63,25 @@ final class Edits {
                     "a key with tags cannot be used until a policy is in force: apply one first");
         }
         for (HsmObject key : keys) {
-            requireModifiable(key);
-            AttributeSet after = draft.named.objects().withTags(key, tags);
+            AttributeSet after = withTags(draft, key, tags);
             if (!PolicyTags.of(after).equals(PolicyTags.of(key.attributes()))) {
                 KnownTags.require(draft, after);
                 draft.change.update(key, after);
                 draft.add(Action.RETAG, draft.key, key, KeyWording.retagging(key.attributes(), after));
             }
         }
+    }
+
+    private static AttributeSet withTags(Draft draft, HsmObject key, String tags) {
+        if (key.attributes().flag(Cka.CKA_MODIFIABLE) || !draft.isAdministered(key)) {
+            requireModifiable(key);
+            return draft.named.objects().withTags(key, tags);
+        }
+        HsmObject modifiable = key.seenAs(
+                key.attributes().toBuilder().put(Cka.CKA_MODIFIABLE, true).build());
+        return draft.named.objects().withTags(modifiable, tags).toBuilder()
+                .put(Cka.CKA_MODIFIABLE, false)
+                .build();
     }
 
     private static void rename(Draft draft, List<HsmObject> objects, String name, boolean whole, boolean replacing) {
@@ -112,6 +123,8 @@ final class Edits {
                     ? withName(before, draft.key.name(), name)
                     : VersionId.changed(before, labelled(before, name));
             requireSameRules(draft, object, after);
+            draft.needsAdministration |=
+                    draft.isAdministered(object) && !Version.labelOf(object).isEmpty();
             draft.change.update(object, after);
             draft.add(Action.RENAME, draft.key, object, name);
         }
@@ -187,7 +200,7 @@ final class Edits {
         }
     }
 
-    /** A user's rename needs no approval, like C_SetAttributeValue, and so it cannot take a key away from a rule either. */
+    /** Like C_SetAttributeValue, a user's rename cannot take a key away from a rule. */
     static void requireSameRules(Draft draft, HsmObject object, AttributeSet after) {
         if ((draft.authority == Authority.USER || draft.authority == Authority.KMIP)
                 && !draft.has(Action.RETAG)

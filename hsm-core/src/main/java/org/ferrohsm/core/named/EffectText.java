@@ -57,7 +57,15 @@ final class EffectText {
                 + (groups.size() > MOST_CLAUSES ? "; and " + (groups.size() - MOST_CLAUSES) + " more changes" : "")
                 + (exempts ? ", which exempts it from a policy rule" : "")
                 + text.keptByClient()
-                + text.takenFromClient();
+                + text.takenFromClient()
+                + draft.remarks.stream().limit(MOST_CLAUSES).map("; "::concat).collect(Collectors.joining())
+                + (draft.remarks.size() > MOST_CLAUSES ? "; and more remarks, which are NOT SHOWN" : "");
+    }
+
+    /** What is known of a new version before its value is. */
+    static String ofAddition(Draft draft, long number) {
+        return "add " + (number == 1 ? "" : "version " + number + " of ") + "the key " + quoted(draft.key.name())
+                + (draft.replaced.isPresent() ? ", in place of its current version" : "");
     }
 
     /** A server would notice it only at its next start. */

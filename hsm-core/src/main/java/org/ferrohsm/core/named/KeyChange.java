@@ -165,6 +165,14 @@ public final class KeyChange implements AutoCloseable {
         return inserted.stream().flatMap(insert -> insert.objects.stream()).toList();
     }
 
+    /** The new objects whose values come from outside the change. */
+    List<HsmObject> arriving() {
+        return inserted.stream()
+                .filter(insert -> !insert.event.build().is(AuditAction.KEY_GENERATE))
+                .flatMap(insert -> insert.objects.stream())
+                .toList();
+    }
+
     /** Closes a new object with the change, whether or not it is stored. */
     HsmObject own(HsmObject object) {
         owned.add(object);
@@ -208,6 +216,8 @@ public final class KeyChange implements AutoCloseable {
     }
 
     private void prepareWrites(String text) {
+        UnusualLabels labels = named.guard().unusualLabels(access);
+        Planned.of(List.of(this)).later().values().forEach(object -> unrecorded.add(labels.noting(object)));
         for (Insert insert : inserted) {
             insert.objects.forEach(object -> named.objects().requireStorable(session, object));
             insert.event.detail("change", text);

@@ -14,6 +14,7 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.ActivePolicy;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.policy.LifecycleRule;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyState;
@@ -139,7 +140,10 @@ final class Moves {
     }
 
     private static void requireDestroyable(Draft draft, AuditAction action, HsmObject object) {
-        if (!object.attributes().flag(Cka.CKA_DESTROYABLE)) {
+        if (!object.attributes().flag(Cka.CKA_DESTROYABLE) && draft.isAdministered(object)) {
+            draft.needsAdministration = true;
+            draft.remarks.add("the CKA_DESTROYABLE of " + KeyWording.quoted(object) + " is false");
+        } else if (!object.attributes().flag(Cka.CKA_DESTROYABLE)) {
             throw draft.refuse(
                     action,
                     object,

@@ -25,9 +25,9 @@ import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.named.Reservations.Objection;
 import org.ferrohsm.core.profile.Profile;
-import org.ferrohsm.core.service.CertificateApproval;
 import org.ferrohsm.core.service.CopyGuard;
 import org.ferrohsm.core.service.Gate;
+import org.ferrohsm.core.service.ObjectApproval;
 import org.ferrohsm.core.service.ObjectGuard;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.KeyRecords;
@@ -170,6 +170,18 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
     @Override
     public Consumer<StoreWriter> admit(
             Session session, AuditAction action, @Nullable HsmObject before, @Nullable HsmObject after) {
+        Consumer<StoreWriter> admission = underPolicy(session, action, before, after);
+        return after == null
+                ? admission
+                : admission.andThen(unusualLabels(session.access()).noting(after));
+    }
+
+    UnusualLabels unusualLabels(TokenAccess access) {
+        return new UnusualLabels(records, access.token());
+    }
+
+    private Consumer<StoreWriter> underPolicy(
+            Session session, AuditAction action, @Nullable HsmObject before, @Nullable HsmObject after) {
         TokenAccess access = session.access();
         PolicyDocument policy = policy(access.token()).orElse(null);
         if (policy == null) {
@@ -199,9 +211,29 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
     }
 
     @Override
-    public Optional<CertificateApproval> certificateApproval(
+    public Optional<ObjectApproval> approval(
             Session session, AuditAction action, @Nullable HsmObject before, List<HsmObject> after) {
-        return CertificateChanges.approval(this, session, action, before, after);
+        Optional<ObjectApproval> ofCopies = before == null && action != AuditAction.KEY_GENERATE
+                ? ArrivingKeys.approval(this, session, action, after)
+                : Optional.empty();
+        Optional<ObjectApproval> ofCertificates = CertificateChanges.approval(this, session, action, before, after);
+        if (ofCopies.isPresent() && ofCertificates.isPresent()) {
+            throw Fault.FUNCTION_REJECTED.because(
+                    "this stores both a copy of a protected key and a protected certificate: import them one after the other");
+        }
+        return ofCopies.or(() -> ofCertificates);
+    }
+
+    @Override
+    public void requireFreeLabel(Session session, AuditAction action, HsmObject object) {
+        ask(
+                        session.access(),
+                        reserved -> object.holdsSecret()
+                                ? reserved.toNewLabel(object, other -> false)
+                                : Optional.<Objection>empty())
+                .ifPresent(objection -> {
+                    throw gate.refuse(session, action, object, 0, refusal(objection));
+                });
     }
 
     private static Optional<Objection> objection(Reservations reserved, @Nullable HsmObject before, HsmObject after) {
@@ -289,6 +321,8 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
         String text = "stop protecting the name " + KeyWording.quoted(name)
                 + ", so that any user can give it to a key without tags";
         byte[] subject = name.getBytes(StandardCharsets.UTF_8);
+        List<byte[]> lost =
+                ask(access, each -> Optional.of(each.lostRows(name).toList())).orElse(List.of());
         governance.perform(
                 GovernedAction.onToken(
                         token, Gate.requester(session), AuditAction.KEY_STATE, GovernedOperation.STATE, text),
@@ -298,6 +332,7 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
                         .bytes()),
                 tx -> {
                     records.remove(tx, token, By.NAME, subject);
+                    lost.forEach(row -> records.remove(tx, token, By.LOST_ROW, row));
                     return List.of(gate.event(session, AuditAction.OBJECT_CHANGE)
                             .label(name)
                             .detail("change", text));

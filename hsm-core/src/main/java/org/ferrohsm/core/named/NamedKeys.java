@@ -23,9 +23,9 @@ import org.ferrohsm.core.governance.CallBytes;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.GovernedUse;
-import org.ferrohsm.core.service.CertificateApproval;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.service.KeyService;
+import org.ferrohsm.core.service.ObjectApproval;
 import org.ferrohsm.core.service.ObjectService;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.KeyStates;
@@ -142,7 +142,8 @@ public record NamedKeys(
             String reason,
             String digest,
             boolean waits) {
-        try (Draft draft = new Draft(this, session, authority, key, reason, false)) {
+        Draft draft = new Draft(this, session, authority, key, reason, false);
+        try (draft) {
             Plan plan = complete(draft, change);
             if (!digest.isEmpty() && !digest.equals(plan.digest())) {
                 throw conflict();
@@ -172,6 +173,12 @@ public record NamedKeys(
                             .findFirst()
                             .orElse(key.name()),
                     draft.subject);
+        } catch (HsmException e) {
+            // A change that waits, or has lost a race, is repeated with the same approval.
+            draft.use
+                    .filter(lease -> e.request() == null && !isConflict(e))
+                    .ifPresent(lease -> lease.failed(e.fault()));
+            throw e;
         }
     }
 
@@ -229,6 +236,8 @@ public record NamedKeys(
         NameConflicts.clearName(draft);
         RemoteChanges.requireRights(draft);
         NameAdmission.check(draft);
+        ArrivingKeys.admit(draft);
+        Copies.showStaying(draft);
         CleanKeys.admit(draft);
         draft.change.dependOn(draft.rows.answers());
 
@@ -262,12 +271,17 @@ public record NamedKeys(
         AddedKeys.requirePlace(draft.session, List.of(draft.change));
         Governance.Work work = draft.change.work();
         Optional<GovernedAction> action = Approvals.needed(draft, text);
+        if (action.isPresent() && draft.use.isPresent()) {
+            // Neither approval is spent while the other is missing.
+            governance.require(action.get(), Approvals.digest(draft));
+            draft.use.get().used();
+        }
         if (!draft.certificates.isEmpty()) {
             commitCertificates(draft, action.orElseThrow(), work);
         } else if (action.isPresent()) {
             governance.perform(action.get(), Approvals.digest(draft), work);
         } else if (draft.use.orElse(null) instanceof GovernedUse governed) {
-            governed.toMake(text).used(work);
+            governed.used(work);
         } else {
             draft.use.ifPresent(Lease::used);
             governance.performUngoverned(tx -> {
@@ -290,7 +304,7 @@ public record NamedKeys(
                         .filter(content -> governance.signedCertificates().store(action, content, work))
                         .isPresent();
         if (!isStored) {
-            new CertificateApproval(governance, action, Approvals.digest(draft)).perform(work);
+            new ObjectApproval(governance, action, Approvals.digest(draft)).perform(work);
         }
     }
 

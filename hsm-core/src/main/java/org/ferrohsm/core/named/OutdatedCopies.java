@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.named;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -11,6 +12,7 @@ import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.policy.KeyFacts;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.service.CopyGuard;
+import org.ferrohsm.core.token.Identities;
 import org.ferrohsm.core.token.KeyRecords;
 import org.ferrohsm.core.token.KeyRecords.By;
 import org.ferrohsm.core.token.TokenAccess;
@@ -48,6 +50,19 @@ public record OutdatedCopies(KeyRecords records, ValueIndex index) implements Co
             checked.revision = revision;
         }
         return escapes;
+    }
+
+    @Override
+    public List<HsmObject> storedCopies(TokenAccess access, HsmObject key) {
+        if (!key.holdsSecret() || !(key.onToken() || key.firstUse().mayHaveStoredCopy())) {
+            return List.of();
+        }
+        return index.withValuesOf(access, List.of(key)).get(0).stream()
+                .filter(copy -> !copy.id().equals(key.id()))
+                .sorted(Comparator.comparing((HsmObject copy) ->
+                                Identities.created(copy.id()).orElse(0L))
+                        .thenComparing(Version::labelOf))
+                .toList();
     }
 
     /** The stored keys whose rules bind a key in memory, or else the record of one that is gone. */

@@ -72,7 +72,7 @@ final class Reservations {
                 .filter(this::protects)
                 .reduce((one, other) ->
                         VersionId.of(other).number() < VersionId.of(one).number() ? one : other);
-        if (newest.isPresent() || policy.ruleNaming(name).isPresent()) {
+        if (newest.isPresent() || policy.ruleNaming(name).isPresent() || wasLost(name)) {
             return Optional.of(new Reservation(
                     name,
                     newest.map(PolicyTags::of).orElse(Set.of()),
@@ -90,6 +90,19 @@ final class Reservations {
                         "",
                         false))
                 : Optional.empty();
+    }
+
+    /** Whether a salvage has left out a key with this name, which some tags would have protected. */
+    private boolean wasLost(String name) {
+        return lostRows(name).anyMatch(row -> record(By.LOST_ROW, row).isPresent());
+    }
+
+    /** The subjects of such records. */
+    Stream<byte[]> lostRows(String name) {
+        return Stream.of(Cko.CKO_PRIVATE_KEY, Cko.CKO_SECRET_KEY)
+                .filter(objectClass -> policy.administersEverything()
+                        && policy.protects(new KeyFacts(policy.tags(), objectClass, name)))
+                .flatMap(objectClass -> KeyRecords.lostRows(finder.keys(), objectClass, name).stream());
     }
 
     /** The protected name that a lookup would find this label under. */

@@ -172,8 +172,16 @@ final class Returns {
                 .filter(policy -> !policy.rulesFor(GovernedAction.facts(secret))
                         .containsAll(policy.rulesFor(GovernedAction.facts(lost.key()))))
                 .isPresent();
+        Optional<String> former = draft.policy
+                .flatMap(active ->
+                        draft.named.guard().past(draft.session.access(), secret).exempted(active.policy(), secret))
+                .map(VersionId::family)
+                .filter(name -> !name.equals(lost.name()));
         return "recover " + lost.title() + " (" + String.join(", ", terms) + ")"
                 + (Version.labelOf(secret).equals(lost.name()) ? "" : " as " + KeyWording.quoted(secret))
+                + former.map(name ->
+                                ", which is the key " + KeyWording.quoted(name) + " without the rules for that label")
+                        .orElse("")
                 + (exempts ? ", which exempts it from a policy rule" : "")
                 + takenName
                         .map(name ->

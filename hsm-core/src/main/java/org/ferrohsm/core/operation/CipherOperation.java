@@ -27,7 +27,12 @@ public sealed class CipherOperation extends Operation permits MessageCipher {
         some |= part.length > 0;
         Output output = withholds()
                 ? withheld(part, room)
-                : produce(room, stream.updateSize(part.length), stream.sizesExact(), () -> feed(part));
+                : produce(
+                        room,
+                        stream.updateSize(part.length),
+                        stream.sizesExact(),
+                        () -> {},
+                        permit -> held(part, permit.update(stream, part)));
         if (output.length() > 0) {
             return leave(output);
         }
@@ -35,8 +40,7 @@ public sealed class CipherOperation extends Operation permits MessageCipher {
         return room == Output.QUERY && part.length > 0 ? Output.lengthOnly(1) : output;
     }
 
-    private byte[] feed(byte[] part) {
-        byte[] output = stream.update(part, 0, part.length);
+    private byte[] held(byte[] part, byte[] output) {
         hold((long) part.length - output.length);
         return output;
     }
@@ -45,8 +49,17 @@ public sealed class CipherOperation extends Operation permits MessageCipher {
         if (room == Output.QUERY) {
             return Output.lengthOnly(0);
         }
+        take(part);
+        return Output.of(NOTHING);
+    }
+
+    /** Hands input to the lease. What is withheld is copied, so what was approved is used whatever the caller does to its array. */
+    private void take(byte[] part) {
         bind(part);
-        return Output.of(feed(part));
+        if (stream instanceof WithheldStream withheld) {
+            withheld.take(part);
+            hold(part.length);
+        }
     }
 
     /**
@@ -59,14 +72,17 @@ public sealed class CipherOperation extends Operation permits MessageCipher {
                     "C_Encrypt with no data and a caller-supplied IV cancels the operation; to encrypt an"
                             + " empty message, call C_EncryptFinal instead");
         }
-        // What was approved is what is used, whatever the caller does to its array in between.
-        byte[] data = withholds() ? last.clone() : last;
-        return leave(produce(room, stream.finishSize(data.length), stream.sizesExact(), () -> {
-            bind(data);
-            if (!some && data.length == 0) {
-                ofNothing();
-            }
-            return stream.finish(data, 0, data.length);
-        }));
+        byte[] rest = withholds() ? NOTHING : last;
+        return leave(produce(
+                room,
+                stream.finishSize(last.length),
+                stream.sizesExact(),
+                () -> {
+                    take(last);
+                    if (!some && last.length == 0) {
+                        ofNothing();
+                    }
+                },
+                permit -> permit.finish(stream, rest)));
     }
 }

@@ -3,7 +3,10 @@
 package org.ferrohsm.core.operation;
 
 import java.util.Arrays;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.fault.Fault;
@@ -17,7 +20,10 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract sealed class Operation
         permits SignOperation, VerifyOperation, SignedOperation, CipherOperation, DigestOperation, MessageOperation {
-    private static final byte[] NOTHING = new byte[0];
+    static final byte[] NOTHING = new byte[0];
+
+    /** The last step of an operation that waits for approval, and the bytes that its caller has for the result. */
+    private record Waiting(Function<Permit, byte[]> work, int bound, int room) {}
 
     private final @Nullable Lease lease;
     private long held;
@@ -29,7 +35,9 @@ public abstract sealed class Operation
     private boolean inOne;
     private boolean loginNeeded;
     private boolean patient;
-    private boolean awaiting;
+    private boolean asynchronous;
+    private @Nullable Waiting waiting;
+    private @Nullable SealedOutcome early;
     private boolean repeatable;
     private byte @Nullable [] kept;
     private UsedNonces.@Nullable Pair nonce;
@@ -111,7 +119,9 @@ public abstract sealed class Operation
             held += request;
         }
         // Buffers grow by doubling, and engines copy their parameters.
-        return 2 * (Math.max(0, held) + (lease == null ? 0 : lease.held())) + (kept == null ? 0 : kept.length);
+        return 2 * (Math.max(0, held) + (lease == null ? 0 : lease.held()))
+                + (kept == null ? 0 : kept.length)
+                + (waiting == null ? 0 : 2L * waiting.bound);
     }
 
     /** Its Init would succeed again, whatever the bytes of its IV and associated data. */
@@ -153,19 +163,30 @@ public abstract sealed class Operation
         loginNeeded = false;
     }
 
-    /** Where its result needs approval it waits for that with the result, instead of ending without one. */
-    public final void bePatient() {
+    /** If it needs approval, it waits for that instead of ending. A caller who {@code returnsAtOnce} cannot bring more room later. */
+    public final void bePatient(boolean returnsAtOnce) {
         patient = true;
+        asynchronous = returnsAtOnce;
     }
 
-    /** Whether its result waits for approval: only {@link #complete} goes on with it. */
+    /** Whether it waits for approval: only {@link #complete} goes on with it. */
     public final boolean isAwaiting() {
-        return awaiting;
+        return waiting != null;
     }
 
-    /** The result that waits, the operation's own; empty if there is none. */
-    public final byte[] awaitedResult() {
-        return kept == null ? NOTHING : kept;
+    /** The most bytes that the result of a waiting operation can have. */
+    public final int awaitedLength() {
+        return Objects.requireNonNull(waiting).bound;
+    }
+
+    /** Computes the outcome of a waiting operation for another process, and returns what {@code sealer} makes of it. */
+    public final byte[] sealOutcome(UnaryOperator<byte[]> sealer) {
+        Waiting last = Objects.requireNonNull(waiting);
+        SealedOutcome outcome =
+                early != null ? early : SealedOutcome.of(last.bound, () -> last.work.apply(Permit.toSeal()));
+        early = outcome;
+        waiting = new Waiting(outcome::open, last.bound, last.room);
+        return outcome.seal(sealer);
     }
 
     /** The right to use the key, null where no key is used. */
@@ -176,62 +197,82 @@ public abstract sealed class Operation
     /** Another process goes on with what waits here: the operation is over and its use is not. */
     public final void handOver() {
         settled = true;
-        if (kept != null) {
-            Arrays.fill(kept, (byte) 0);
-            kept = null;
-        }
+        wipe();
     }
 
     /**
-     * The result that waited.
+     * The result that waited. If the caller's room was too little, this is its length, and the result is kept.
      *
      * @throws HsmException FUNCTION_REJECTED, with a request, if it still waits
      */
     public final Output complete() {
-        byte[] ready = kept == null ? NOTHING : kept;
-        release(ready);
-        kept = null;
-        return leave(Output.of(ready));
+        Waiting last = Objects.requireNonNull(waiting);
+        return leave(fit(compute(last), last.room));
+    }
+
+    /**
+     * Applies the rule for output buffers to a step with a key.
+     *
+     * @param bound the most that {@code work} gives, by public sizes
+     * @param input takes in the step's data, and shows nothing of the key
+     */
+    final Output produce(int room, int bound, boolean exact, Runnable input, Function<Permit, byte[]> work) {
+        // Section 5.21.1: what may not fit is said at once, and only what fits waits.
+        return produce(room, bound, exact || (asynchronous && withholds()), () -> {
+            input.run();
+            return compute(new Waiting(work, bound, room));
+        });
     }
 
     /** Applies the rule for output buffers; {@code bound} is the most that {@code work} gives. */
     final Output produce(int room, int bound, boolean exact, Supplier<byte[]> work) {
-        byte[] ready = kept;
-        if (ready == null) {
-            if (room == Output.QUERY || (exact && room < bound)) {
-                return Output.lengthOnly(bound);
-            }
-            if (lease != null) {
-                lease.goOn();
-            }
-            ready = work.get();
-            if (!patient) {
-                release(ready);
-            }
+        if (kept != null) {
+            return fit(kept, room);
         }
-        if (room < ready.length) {
-            kept = ready;
-            return Output.lengthOnly(ready.length);
-        }
-        if (patient) {
-            // Section 5.21.1: what does not fit is said at once, and only what fits waits.
-            release(ready);
-        }
-        kept = null;
-        return Output.of(ready);
+        return room == Output.QUERY || (exact && room < bound) ? Output.lengthOnly(bound) : fit(work.get(), room);
     }
 
-    /** The use of the key is recorded before its output may leave. */
-    final void release(byte[] output) {
+    private Output fit(byte[] ready, int room) {
+        kept = room < ready.length ? ready : null;
+        return kept == null ? Output.of(ready) : Output.lengthOnly(ready.length);
+    }
+
+    /** Asks, computes, and has the use recorded before its output may leave. */
+    private byte[] compute(Waiting step) {
+        Lease right = Objects.requireNonNull(lease);
+        byte[] output = step.work.apply(ask(right, step));
         try {
-            settle();
-        } catch (HsmException e) {
-            if (awaiting) {
-                kept = output;
-            } else {
-                Arrays.fill(output, (byte) 0);
+            if (!settled) {
+                settled = true;
+                right.used();
             }
+            return output;
+        } catch (HsmException e) {
+            Arrays.fill(output, (byte) 0);
             throw e;
+        } finally {
+            wipe();
+        }
+    }
+
+    private Permit ask(Lease right, Waiting step) {
+        waiting = null;
+        try {
+            return Permit.of(right);
+        } catch (HsmException e) {
+            waiting = patient && e.request() != null ? step : null;
+            throw e;
+        }
+    }
+
+    private void wipe() {
+        if (kept != null) {
+            Arrays.fill(kept, (byte) 0);
+            kept = null;
+        }
+        if (early != null) {
+            early.wipe();
+            early = null;
         }
     }
 
@@ -255,26 +296,9 @@ public abstract sealed class Operation
         return lease != null && lease.withholds();
     }
 
-    final void settle() {
-        if (lease != null && !settled) {
-            settled = true;
-            try {
-                lease.used();
-                awaiting = false;
-            } catch (HsmException e) {
-                awaiting = patient && e.request() != null;
-                settled = !awaiting;
-                throw e;
-            }
-        }
-    }
-
     /** The operation ends without a result. */
     public void fail(Fault fault) {
-        if (kept != null) {
-            Arrays.fill(kept, (byte) 0);
-            kept = null;
-        }
+        wipe();
         if (lease != null && !settled) {
             settled = true;
             lease.failed(fault);

@@ -27,11 +27,15 @@ public final class SignOperation extends Operation {
     public Output finish(byte[] last, int room) {
         // What was approved is what is signed, whatever the caller does to its array in between.
         byte[] data = withholds() ? last.clone() : last;
-        return leave(produce(room, signer.signatureLength(), true, () -> {
-            bind(data);
-            signer.update(data, 0, data.length);
-            return signer.sign();
-        }));
+        return leave(produce(
+                room,
+                signer.signatureLength(),
+                true,
+                () -> {
+                    bind(data);
+                    signer.update(data, 0, data.length);
+                },
+                permit -> permit.sign(signer)));
     }
 
     @Override

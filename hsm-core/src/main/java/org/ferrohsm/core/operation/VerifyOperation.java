@@ -28,10 +28,18 @@ public final class VerifyOperation extends Operation {
      * @throws org.ferrohsm.core.fault.HsmException SIGNATURE_INVALID, SIGNATURE_LEN_RANGE
      */
     public void finish(byte[] last, byte[] signature) {
-        bind(last);
-        verifier.update(last, 0, last.length);
-        verifier.verify(signature);
-        settle();
+        produce(
+                0,
+                0,
+                true,
+                () -> {
+                    bind(last);
+                    verifier.update(last, 0, last.length);
+                },
+                permit -> {
+                    permit.verify(verifier, signature);
+                    return NOTHING;
+                });
     }
 
     @Override

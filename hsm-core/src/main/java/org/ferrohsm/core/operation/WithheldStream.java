@@ -3,6 +3,7 @@
 package org.ferrohsm.core.operation;
 
 import java.io.ByteArrayOutputStream;
+import java.util.Arrays;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.crypto.mechanism.CipherStream;
 
@@ -32,12 +33,17 @@ final class WithheldStream implements CipherStream {
         return stream.sizesExact();
     }
 
-    @Override
-    public byte[] update(byte[] input, int offset, int length) {
-        if (length > MAX - taken.size()) {
+    /** Keeps a part. The key does not see it yet. */
+    void take(byte[] part) {
+        if (part.length > MAX - taken.size()) {
             throw Fault.DATA_LEN_RANGE.because("an operation that needs approval takes at most " + MAX + " bytes");
         }
-        taken.write(input, offset, length);
+        taken.writeBytes(part);
+    }
+
+    @Override
+    public byte[] update(byte[] input, int offset, int length) {
+        take(Arrays.copyOfRange(input, offset, offset + length));
         return new byte[0];
     }
 

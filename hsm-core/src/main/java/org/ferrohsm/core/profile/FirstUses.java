@@ -28,4 +28,14 @@ public interface FirstUses {
      * before.
      */
     long opener(HsmObject half, long wanted);
+
+    /** Whether the token has the private half of an RSA public key, under the same label and CKA_ID. */
+    default boolean hasPrivateHalf(HsmObject publicKey) {
+        return false;
+    }
+
+    /** The same answers, without deciding anything about a stored key. */
+    default FirstUses preview() {
+        return this;
+    }
 }

@@ -42,21 +42,29 @@ final class OpeningRules {
             throw Fault.MECHANISM_PARAM_INVALID.because(
                     "a sensitive key must be wrapped with the default IV: leave out the parameter");
         }
+        if (call.type() == Ckm.CKM_RSA_PKCS_OAEP && rules.firstUses().hasPrivateHalf(wrappingKey)) {
+            // It must stay able to unwrap this.
+            rules.firstUses().opener(wrappingKey, call.type());
+        }
         if (call.type() == Ckm.CKM_RSA_AES_KEY_WRAP
                 && rules.firstUses().opener(wrappingKey, call.type()) != call.type()) {
             throw Fault.KEY_NOT_WRAPPABLE.because(
-                    "this key pair already unwraps with CKM_RSA_PKCS_OAEP, which could recover the temporary"
+                    "this key pair is already used with CKM_RSA_PKCS_OAEP, which could recover the temporary"
                             + " AES key: use another key pair for CKM_RSA_AES_KEY_WRAP");
         }
     }
 
-    /** MECHANISM_INVALID if a private key would open a part of what has been wrapped for it. */
-    static void use(ProfileRules rules, HsmObject key, long mechanism, long usage) {
-        if (rules.has(Rule.ONE_WAY_IN)
+    static boolean opensPart(ProfileRules rules, HsmObject key, long mechanism, long usage) {
+        return rules.has(Rule.ONE_WAY_IN)
                 && usage == Cka.CKA_UNWRAP
                 && mechanism == Ckm.CKM_RSA_PKCS_OAEP
                 && key.objectClass() == Cko.CKO_PRIVATE_KEY
-                && rules.firstUses().opener(key, mechanism) != mechanism) {
+                && rules.firstUses().opener(key, mechanism) != mechanism;
+    }
+
+    /** MECHANISM_INVALID if a private key would open a part of what has been wrapped for it. */
+    static void use(ProfileRules rules, HsmObject key, long mechanism, long usage) {
+        if (opensPart(rules, key, mechanism, usage)) {
             throw Fault.MECHANISM_INVALID.because(
                     "this key pair is already used with CKM_RSA_AES_KEY_WRAP, whose temporary AES key OAEP"
                             + " could recover: use another key pair for CKM_RSA_PKCS_OAEP");

@@ -67,6 +67,26 @@ public final class ProfileRules {
         return new ProfileRules(profile, rules, uses, gcmIv, module, softHsmDefaults);
     }
 
+    /** The same rules, for a use that may still be refused. They fix nothing about a stored key. */
+    public ProfileRules preview() {
+        return remembering(firstUses.preview());
+    }
+
+    /** The same rules, for an unwrapping whose approvers read what {@link #mayOpenTemporaryKey} has found. */
+    public ProfileRules withAnyOpener() {
+        return remembering(FirstUses.NONE);
+    }
+
+    /** Whether a use could open the temporary key of what CKM_RSA_AES_KEY_WRAP has wrapped for the pair. */
+    public boolean mayOpenTemporaryKey(HsmObject key, long mechanism, long usage) {
+        return OpeningRules.opensPart(preview(), key, mechanism, usage);
+    }
+
+    /** The uses that a key has now, and would lose for good by this one, because it is the first. */
+    public Set<Long> lostBy(HsmObject key, long mechanism, long usage) {
+        return PurposeRules.lostBy(preview(), key, mechanism, usage);
+    }
+
     /** The same rules, with what becomes of IVs that programs leave to the token. */
     public ProfileRules with(GcmIv iv) {
         return new ProfileRules(profile, rules, firstUses, iv, module, softHsmDefaults);
@@ -265,7 +285,12 @@ public final class ProfileRules {
         MechanismRules.use(this, key, call, usage);
         StateRules.requireEnabled(key.attributes());
         StateRules.requireDates(this, key.attributes(), usage, clock);
-        PurposeRules.use(this, key, call.type(), usage);
-        OpeningRules.use(this, key, call.type(), usage);
+        firstUse(key, call.type(), usage);
+    }
+
+    /** The part of {@link #use} that depends on a key's first use, and fixes that. */
+    public void firstUse(HsmObject key, long mechanism, long usage) {
+        PurposeRules.use(this, key, mechanism, usage);
+        OpeningRules.use(this, key, mechanism, usage);
     }
 }

@@ -3,6 +3,7 @@
 package org.ferrohsm.core.profile;
 
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckm;
@@ -95,6 +96,19 @@ final class PurposeRules {
         if (!fits) {
             throw Fault.KEY_FUNCTION_NOT_PERMITTED.because(refusal(purpose));
         }
+    }
+
+    static Set<Long> lostBy(ProfileRules preview, HsmObject key, long mechanism, long usage) {
+        KeyPurpose wanted = HANDSHAKE.contains(mechanism) ? KeyPurpose.DERIVATION : wanted(usage);
+        if (!preview.has(Rule.ONE_PURPOSE) || !isBound(key) || goesOn(key.purpose(), mechanism, usage)) {
+            return Set.of();
+        }
+        return USES.stream()
+                .filter(other -> key.attributes().flag(other)
+                        && wanted(other) != wanted
+                        && decided(preview, key, wanted(other)) == wanted(other))
+                .filter(other -> decided(preview, key, wanted) == wanted)
+                .collect(Collectors.toSet());
     }
 
     /** What a key from before keys had a purpose does in any case. */

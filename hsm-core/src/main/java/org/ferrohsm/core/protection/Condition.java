@@ -22,7 +22,7 @@ public enum Condition {
             "The audit log has an anchor on another machine that keeps its checkpoints.",
             "Add a git server, a bucket or a witness to `audit.anchors`, and restart the daemon."),
     ANCHOR_COMPARED(
-            "The log was compared with such an anchor in the last 3 days.",
+            "Such an anchor has itself returned or taken a checkpoint that covers all records but those of the last 3 days.",
             "Run `ferrohsm audit anchor`, and repair what it reports."),
     VERIFICATION_KEY(
             "The log's verification key has been removed from `audit.key.folder`.",

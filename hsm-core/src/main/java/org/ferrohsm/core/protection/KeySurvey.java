@@ -5,6 +5,7 @@ package org.ferrohsm.core.protection;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,8 @@ import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.governance.ActivePolicy;
+import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.MatchingRules;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.named.CleanKeys;
@@ -49,6 +52,8 @@ final class KeySurvey {
     }
 
     private final Map<KeyTraits, Keys> groups = new LinkedHashMap<>();
+    private final Set<String> free = new LinkedHashSet<>();
+    private final boolean hasAllFree;
     private final byte[] stamp;
     private final byte[] policyHash;
     private final boolean isComplete;
@@ -59,7 +64,8 @@ final class KeySurvey {
         this.policyHash = active.hash();
         Reader reader = new Reader(named, session, active.policy(), allKeys);
         reader.readListed();
-        isComplete = reader.listsAll() || (reader.read(Cko.CKO_PRIVATE_KEY) && reader.read(Cko.CKO_SECRET_KEY));
+        hasAllFree = reader.read(Cko.CKO_PRIVATE_KEY) && reader.read(Cko.CKO_SECRET_KEY);
+        isComplete = hasAllFree || reader.listsAll();
     }
 
     /** Whether neither an object nor the policy has changed since. */
@@ -69,6 +75,15 @@ final class KeySurvey {
 
     boolean isComplete() {
         return isComplete;
+    }
+
+    /** The names of the keys that sign or decrypt, and that no quorum guards. */
+    Set<String> free() {
+        return free;
+    }
+
+    boolean hasAllFree() {
+        return hasAllFree;
     }
 
     Map<KeyTraits, Keys> groups() {
@@ -162,7 +177,17 @@ final class KeySurvey {
         private boolean examine(HsmObject key) {
             Optional<KeyTraits> traits = KeyTraits.of(named, session, policy, key, this::isClean);
             traits.ifPresent(each -> groups.merge(each, new Keys(1, List.of(Version.labelOf(key))), Keys::and));
+            if (traits.isEmpty() && worksAlone(key)) {
+                free.add(NamedKey.nameOf(key).isEmpty() ? key.id().toString() : NamedKey.nameOf(key));
+            }
             return traits.isPresent();
+        }
+
+        private boolean worksAlone(HsmObject key) {
+            return !Version.isHidden(key)
+                    && Stream.of(Cka.CKA_SIGN, Cka.CKA_DECRYPT)
+                            .anyMatch(use -> key.attributes().flag(use)
+                                    && policy.leavesOpen(GovernedOperation.ofUse(use), GovernedAction.facts(key)));
         }
     }
 }

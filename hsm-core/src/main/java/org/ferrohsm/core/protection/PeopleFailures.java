@@ -66,7 +66,16 @@ final class PeopleFailures {
     List<Failure> of(MatchingRules rules) {
         List<Failure> failures = new ArrayList<>();
         for (GovernedOperation operation : rules.underQuorum()) {
-            rules.terms(operation).ifPresent(terms -> failures.addAll(spare(terms)));
+            rules.terms(operation).ifPresent(terms -> {
+                failures.addAll(spare(terms));
+                // Each rule has enough people, but several rules can cover one operation.
+                if (!active.people().canApproveRegularly(terms) && rules.own().equals(rules.possible())) {
+                    failures.add(Condition.SPARE_APPROVER.fails(
+                            "\"" + operation + "\" needs " + terms.quorum()
+                                    + ", and there are not enough approvers for that",
+                            "add people, or lower a count"));
+                }
+            });
         }
         for (GovernedOperation use : PolicyFailures.guardedUses(rules)) {
             // Only a KMIP client fetches, and it has no PIN.

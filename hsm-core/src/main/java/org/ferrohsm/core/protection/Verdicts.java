@@ -79,7 +79,22 @@ final class Verdicts {
                 verdicts,
                 policy.administersEverything() && !deployment.isRehearsal(),
                 deployment.isRehearsal(),
-                unverifiable(groups.keySet()));
+                unverifiable(groups.keySet())
+                        + survey.flatMap(this::freeKeys)
+                                .map(Report.NEXT_REMARK::concat)
+                                .orElse(""));
+    }
+
+    private Optional<String> freeKeys(KeySurvey survey) {
+        Set<String> names = survey.free();
+        String keys = inWords(new Keys(names.size(), List.copyOf(names)));
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of("No rule guards " + keys + (survey.hasAllFree() ? "" : ", and perhaps others")
+                        + (names.size() == 1 && survey.hasAllFree()
+                                ? ": it signs or decrypts"
+                                : ": they sign or decrypt")
+                        + " WITHOUT approval");
     }
 
     private Result result(KeyTraits traits) {

@@ -184,8 +184,8 @@ public final class AwaitedCalls {
             AwaitedCall call = session.awaited(function);
             OperationKind running = call.running();
             Operation operation = running == null ? null : session.running(running);
-            if (operation != null && Math.max(0, room) < operation.awaitedResult().length) {
-                return new Completed(Output.lengthOnly(operation.awaitedResult().length), 0);
+            if (operation != null && Math.max(0, room) < operation.awaitedLength()) {
+                return new Completed(Output.lengthOnly(operation.awaitedLength()), 0);
             }
             boolean waits = false;
             try {

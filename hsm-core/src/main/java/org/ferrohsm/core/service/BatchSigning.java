@@ -113,7 +113,7 @@ public record BatchSigning(Gate gate, SharedSigning signing, Governance governan
     private byte[] sign(Session session, HsmObject key, MechanismCall call, byte[] input, Lease lease) {
         Mechanism.SignerFactory factory =
                 Objects.requireNonNull(gate.mechanism(session, call.type()).signer());
-        SignOperation operation = KeyUse.computed(lease, () -> signing.open(session, factory, call, key, lease));
+        SignOperation operation = lease.recordingFailure(() -> signing.open(session, factory, call, key, lease));
         return OperationFlow.aborting(
                 operation::fail, () -> operation.finish(input, Output.UNLIMITED).require());
     }

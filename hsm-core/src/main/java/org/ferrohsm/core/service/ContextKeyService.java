@@ -5,7 +5,7 @@ package org.ferrohsm.core.service;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Objects;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.call.MechanismCall;
@@ -14,6 +14,7 @@ import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.mechanism.parameter.GcmParameters;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
+import org.ferrohsm.core.operation.Permit;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.mechanism.Mechanism;
@@ -47,13 +48,14 @@ public record ContextKeyService(Gate gate, Engines engines) {
     public byte[] encrypt(Use use, MessageParameters gcm, byte[] associated, boolean isConvergent) {
         Admitted admitted = admit(use, AuditAction.ENCRYPT, new MechanismCall(Ckm.CKM_AES_GCM, gcm), Cka.CKA_ENCRYPT);
         int length = gcm.nonce().length;
-        return run(use, admitted.lease, admitted.key, associated, derived -> {
+        return run(use, admitted.lease, admitted.key, associated, (permit, derived) -> {
             byte[] nonce = isConvergent
                     ? ContextKeys.nonce(admitted.key, use.context, associated, use.input, length)
                     : random(length);
-            byte[] text = Objects.requireNonNull(admitted.mechanism.encryptor())
-                    .open(derived, new GcmParameters(nonce, associated, gcm.tagBits()))
-                    .finish(use.input, 0, use.input.length);
+            byte[] text = permit.finish(
+                    Objects.requireNonNull(admitted.mechanism.encryptor())
+                            .open(derived, new GcmParameters(nonce, associated, gcm.tagBits())),
+                    use.input);
             return ByteBuffer.allocate(length + text.length)
                     .put(nonce)
                     .put(text)
@@ -69,29 +71,29 @@ public record ContextKeyService(Gate gate, Engines engines) {
                 admitted.lease,
                 admitted.key,
                 associated,
-                derived -> Objects.requireNonNull(admitted.mechanism.decryptor())
-                        .open(derived, use.call.parameters())
-                        .finish(use.input, 0, use.input.length));
+                (permit, derived) -> permit.finish(
+                        Objects.requireNonNull(admitted.mechanism.decryptor()).open(derived, use.call.parameters()),
+                        use.input));
     }
 
     public byte[] sign(Use use) {
         Admitted admitted = admit(use, AuditAction.SIGN, use.call, Cka.CKA_SIGN);
-        return run(use, admitted.lease, admitted.key, new byte[0], derived -> {
+        return run(use, admitted.lease, admitted.key, new byte[0], (permit, derived) -> {
             Signer signer = Objects.requireNonNull(admitted.mechanism.signer()).open(derived, use.call.parameters());
             signer.update(use.input, 0, use.input.length);
-            return signer.sign();
+            return permit.sign(signer);
         });
     }
 
     /** Verifies a signature, or fails. The handle is the public key's, but deriving needs {@code privateKey}. */
     public void verify(Use use, HsmObject privateKey, byte[] signature) {
         Admitted admitted = admit(use, AuditAction.VERIFY, use.call, Cka.CKA_VERIFY);
-        run(use, admitted.lease, privateKey, signature, derived -> {
+        run(use, admitted.lease, privateKey, signature, (permit, derived) -> {
             try (HsmObject half = ContextKeys.publicHalf(derived)) {
                 Verifier verifier =
                         Objects.requireNonNull(admitted.mechanism.verifier()).open(half, use.call.parameters());
                 verifier.update(use.input, 0, use.input.length);
-                verifier.verify(signature);
+                permit.verify(verifier, signature);
                 return new byte[0];
             }
         });
@@ -113,13 +115,13 @@ public record ContextKeyService(Gate gate, Engines engines) {
 
     /** {@code companion} is what comes with the data: the associated data of a cipher, or the signature to verify. */
     private static byte[] run(
-            Use use, Lease lease, HsmObject base, byte[] companion, Function<HsmObject, byte[]> work) {
+            Use use, Lease lease, HsmObject base, byte[] companion, BiFunction<Permit, HsmObject, byte[]> work) {
         lease.bindAssociated(
                 Binding.of("context").with(use.context).with(companion).bytes());
         lease.bind(use.input);
-        byte[] result = KeyUse.computed(lease, () -> {
+        byte[] result = Permit.compute(lease, permit -> {
             try (HsmObject derived = ContextKeys.derive(base, use.context)) {
-                return work.apply(derived);
+                return work.apply(permit, derived);
             }
         });
         try {

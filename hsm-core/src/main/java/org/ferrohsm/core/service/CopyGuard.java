@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.service;
 
+import java.util.List;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
@@ -15,6 +16,9 @@ public interface CopyGuard {
      * began. Not to be called inside a transaction.
      */
     boolean isOutdated(TokenAccess access, PolicyDocument policy, HsmObject key);
+
+    /** The other stored keys with a key's value, oldest first. Not to be called inside a transaction. */
+    List<HsmObject> storedCopies(TokenAccess access, HsmObject key);
 
     static HsmException refusal() {
         return Reason.POLICY_DENIED.because(

@@ -332,7 +332,9 @@ public final class CryptoService {
             }
             Output output =
                     OperationFlow.aborting(fault -> OperationFlow.abort(session, kind, fault), operation::complete);
-            session.end(kind);
+            if (output.bytes() != null) {
+                session.end(kind);
+            }
             return output;
         }
     }

@@ -56,7 +56,7 @@ final class Disposal {
                 .label(Gate.label(object));
         ObjectWriter writer = access.writer().after(guard.admit(session, AuditAction.OBJECT_DESTROY, object, null));
         Governance.Work work = tx -> List.of(writer.delete(tx, access.keys(), event, ref));
-        guard.certificateApproval(session, AuditAction.OBJECT_DESTROY, object, List.of())
+        guard.approval(session, AuditAction.OBJECT_DESTROY, object, List.of())
                 .ifPresentOrElse(
                         approval -> approval.perform(work),
                         () -> gate.enforcer()

@@ -23,6 +23,7 @@ final class FreeUse implements Lease {
     private final @Nullable ActivePolicy activePolicy;
     private final long stamp;
     private final long revision;
+    private boolean isSettled;
 
     /**
      * {@code activePolicy} is the policy that allowed it, and {@code stamp} stands for the states of keys at that time. Both were read after
@@ -90,14 +91,18 @@ final class FreeUse implements Lease {
                 gate.formats().requireStill(session, use, input);
             }
         } catch (HsmException e) {
-            lease.failed(e.fault());
+            failed(e.fault());
             throw e;
         }
+        isSettled = true;
         lease.used();
     }
 
     @Override
     public void failed(Fault fault) {
-        lease.failed(fault);
+        if (!isSettled) {
+            isSettled = true;
+            lease.failed(fault);
+        }
     }
 }

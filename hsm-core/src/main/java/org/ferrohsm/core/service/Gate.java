@@ -109,8 +109,11 @@ public final class Gate {
 
     /** Admits the use of a key to wrap another, of which the policy may say something too. */
     public Lease admitWrap(Session session, HsmObject wrappingKey, HsmObject key, MechanismCall call) {
+        PolicyEnforcer.Use use = new PolicyEnforcer.Use(AuditAction.KEY_WRAP, wrappingKey, key, call, Cka.CKA_WRAP);
+        ProfileCheck.requireWrappable(
+                this, session, use, session.access().rules().preview());
         key.firstUse().noteWrapped();
-        return admit(session, new PolicyEnforcer.Use(AuditAction.KEY_WRAP, wrappingKey, key, call, Cka.CKA_WRAP), null);
+        return admit(session, use, null);
     }
 
     private Lease admit(Session session, PolicyEnforcer.Use use, @Nullable SignedFormat framed) {
@@ -119,13 +122,10 @@ public final class Gate {
 
     private Lease admit(Session session, PolicyEnforcer.Use use, @Nullable SignedFormat framed, Admission how) {
         check(session, use.action(), use.key(), use.call(), use.usage());
-        try {
-            session.access().rules().use(use.key(), use.call(), use.usage(), clock);
-        } catch (HsmException e) {
-            throw refuse(session, use.action(), use.key(), use.call().type(), e);
-        }
+        ProfileCheck profile = new ProfileCheck(this, session, use, clock);
+        profile.begin();
         selfTests.before(use.key());
-        return acquire(session, use, framed, how);
+        return profile.end(acquire(session, use, framed, how));
     }
 
     /**
@@ -189,11 +189,17 @@ public final class Gate {
                         activePolicy,
                         stamp,
                         revision)
-                : governed.signing(input).guardedBy(session.access()::newest, () -> {
+                : governed.signing(input).guardedBy(shown -> newest(session, shown), () -> {
                     states.requireStill(session, use, stamp, recovery != null);
                     enforcer.requireCurrent(session, use, activePolicy);
                     formats.requireStill(session, use, input);
                 });
+    }
+
+    /** A request may show a key under another name, which is no change of the key. */
+    private static HsmObject newest(Session session, HsmObject shown) {
+        HsmObject now = session.access().newest(shown);
+        return now.version() == shown.version() ? shown : now;
     }
 
     /** In every record, so that it still names its key after the record of the key's creation has been archived. */

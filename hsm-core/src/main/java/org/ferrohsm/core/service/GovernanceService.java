@@ -264,7 +264,9 @@ public final class GovernanceService {
         GovernedAction action = new GovernedAction(
                 token,
                 Gate.requester(session),
-                AuditAction.OBJECT_CHANGE,
+                operation == GovernedOperation.DESTROY
+                        ? OpenPgpEntry.destructionOf(session, activePolicy, object)
+                        : AuditAction.OBJECT_CHANGE,
                 operation,
                 object,
                 null,
@@ -273,6 +275,7 @@ public final class GovernanceService {
                 null,
                 given(operation, mechanism, choosesNonce),
                 recovery,
+                List.of(),
                 List.of(),
                 null);
         return formats.explain(

@@ -4,7 +4,9 @@ package org.ferrohsm.core.service;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.attribute.AttributeValue;
@@ -20,6 +22,8 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.CallBytes;
+import org.ferrohsm.core.governance.GovernedUse;
+import org.ferrohsm.core.operation.Permit;
 import org.ferrohsm.core.profile.ProfileRules;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Session;
@@ -156,24 +160,47 @@ public final class KeyService {
         lease.bind(CallBytes.template(template));
         List<Lease> others = sources.admitOthers(session, gate, whole, template);
         ProfileRules rules = session.access().rules();
-        DerivedKeys derived = KeyUse.computed(lease, () -> {
-            DerivedKeys made = deriver.derive(base, wishes, sources.parameters());
-            made.keys().forEach(rules::derived);
-            return made;
+        spendOthers(lease, others);
+        MadeKeys made = Permit.compute(storing(session, AuditAction.KEY_DERIVE, lease, drafts), permit -> {
+            DerivedKeys derived = new KeySteps(permit).derive(deriver, base, wishes, sources.parameters());
+            derived.keys().forEach(rules::derived);
+            boolean sensitiveEver = sources.all(Cka.CKA_ALWAYS_SENSITIVE);
+            boolean neverOut = sources.all(Cka.CKA_NEVER_EXTRACTABLE);
+            HsmObject[] keys = new HsmObject[drafts.size()];
+            for (int i = 0; i < keys.length; i++) {
+                NewKey parts = derived.keys().get(i);
+                keys[i] = data
+                        ? keeper.build(DerivedData.parts(drafts.get(i), parts))
+                        : keeper.key(drafts.get(i), parts, -1, sensitiveEver, neverOut);
+            }
+            long[] handles = keeper.keepAll(session, AuditAction.KEY_DERIVE, call.type(), lease, keys);
+            return new MadeKeys(deriver.places(handles), deriver.returnsHandle(), derived.outputs());
         });
-        others.forEach(Lease::used);
-        boolean sensitiveEver = sources.all(Cka.CKA_ALWAYS_SENSITIVE);
-        boolean neverOut = sources.all(Cka.CKA_NEVER_EXTRACTABLE);
-        HsmObject[] keys = new HsmObject[drafts.size()];
-        for (int i = 0; i < keys.length; i++) {
-            NewKey made = derived.keys().get(i);
-            keys[i] = data
-                    ? keeper.build(DerivedData.parts(drafts.get(i), made))
-                    : keeper.key(drafts.get(i), made, -1, sensitiveEver, neverOut);
-        }
-        long[] handles = keeper.keepAll(session, AuditAction.KEY_DERIVE, call.type(), lease, keys);
         gate.indicator().used(session, call, base, Cka.CKA_DERIVE);
-        return new MadeKeys(deriver.places(handles), deriver.returnsHandle(), derived.outputs());
+        return made;
+    }
+
+    /** Records the use of a derivation's further keys. No approval is spent while another is missing. */
+    private static void spendOthers(Lease base, List<Lease> others) {
+        if (others.stream().anyMatch(GovernedUse.class::isInstance)) {
+            Stream.concat(others.stream(), Stream.of(base))
+                    .filter(GovernedUse.class::isInstance)
+                    .map(GovernedUse.class::cast)
+                    .forEach(GovernedUse::approval);
+        }
+        others.forEach(Lease::used);
+    }
+
+    /** The approval for a stored key is spent in the transaction that stores it. */
+    private Lease storing(Session session, AuditAction action, Lease lease, List<ObjectDraft> drafts) {
+        List<ObjectDraft> stored = drafts.stream()
+                .filter(draft -> draft.attributes().flag(Cka.CKA_TOKEN))
+                .toList();
+        if (stored.isEmpty() || !(lease instanceof GovernedUse governed)) {
+            return lease;
+        }
+        stored.forEach(draft -> keeper.requireFreeLabel(session, action, draft));
+        return governed.storing();
     }
 
     /** Whether a derivation by a mechanism gives nothing but one key. */
@@ -201,12 +228,14 @@ public final class KeyService {
         }
         Lease lease = gate.admit(session, AuditAction.KEY_ENCAPSULATE, publicKey, call, Cka.CKA_ENCAPSULATE);
         lease.bind(CallBytes.template(template));
-        Encapsulation made = KeyUse.computed(
-                lease, () -> encapsulator.encapsulate(publicKey, template, keyType(draft), call.parameters()));
-        session.access().rules().derived(made.key());
-        HsmObject key = keeper.key(draft, made.key(), -1, false, false);
-        long handle = keeper.keepAll(session, AuditAction.KEY_ENCAPSULATE, call.type(), lease, key)[0];
-        return new Encapsulated(Output.of(made.ciphertext()), handle);
+        return Permit.compute(storing(session, AuditAction.KEY_ENCAPSULATE, lease, List.of(draft)), permit -> {
+            Encapsulation made = new KeySteps(permit)
+                    .encapsulate(encapsulator, publicKey, template, keyType(draft), call.parameters());
+            session.access().rules().derived(made.key());
+            HsmObject key = keeper.key(draft, made.key(), -1, false, false);
+            long handle = keeper.keepAll(session, AuditAction.KEY_ENCAPSULATE, call.type(), lease, key)[0];
+            return new Encapsulated(Output.of(made.ciphertext()), handle);
+        });
     }
 
     /** Makes the key inside a ciphertext. */
@@ -224,12 +253,13 @@ public final class KeyService {
         Lease lease = gate.admitAtOnce(session, AuditAction.KEY_DECAPSULATE, privateKey, call, Cka.CKA_DECAPSULATE);
         lease.bind(ciphertext);
         lease.bind(CallBytes.template(template));
-        NewKey parts = KeyUse.computed(
-                lease,
-                () -> encapsulator.decapsulate(privateKey, ciphertext, template, keyType(draft), call.parameters()));
-        session.access().rules().derived(parts);
-        HsmObject key = keeper.key(draft, parts, -1, false, false);
-        return keeper.keepAll(session, AuditAction.KEY_DECAPSULATE, call.type(), lease, key)[0];
+        return Permit.compute(storing(session, AuditAction.KEY_DECAPSULATE, lease, List.of(draft)), permit -> {
+            NewKey parts = new KeySteps(permit)
+                    .decapsulate(encapsulator, privateKey, ciphertext, template, keyType(draft), call.parameters());
+            session.access().rules().derived(parts);
+            HsmObject key = keeper.key(draft, parts, -1, false, false);
+            return keeper.keepAll(session, AuditAction.KEY_DECAPSULATE, call.type(), lease, key)[0];
+        });
     }
 
     /** CKA_EXTRACTABLE is true unless the template says otherwise (sections 5.18.8 and 5.18.9). */
@@ -272,25 +302,41 @@ public final class KeyService {
 
     /** Unwraps a key. */
     public long unwrap(Session session, MechanismCall call, long unwrappingHandle, byte[] wrapped, Template template) {
-        return keep(session, newUnwrapped(session, call, unwrappingHandle, wrapped, template));
+        return keep(session, unwrap(session, call, unwrappingHandle, wrapped, template, Optional.empty()));
     }
 
-    /** A key for the caller to store and close, and the use of the unwrapping key, which is not yet on record. */
+    /** A key for the caller to store and close, and the use of the unwrapping key, which the caller must settle, also if it fails. */
     public record Unwrapped(HsmObject key, long mechanism, Lease lease, boolean validated) {}
 
     private long keep(Session session, Unwrapped made) {
-        long handle = keeper.keepAll(session, AuditAction.KEY_UNWRAP, made.mechanism, made.lease, made.key)[0];
+        long handle = made.lease.recordingFailure(
+                () -> keeper.keepAll(session, AuditAction.KEY_UNWRAP, made.mechanism, made.lease, made.key)[0]);
         session.indicate(made.validated);
         return handle;
     }
 
-    /** Unwraps a key without storing it. */
+    /** Unwraps a key for a change by name, which stores it. Approvers read its {@code effects}. */
     public Unwrapped newUnwrapped(
-            Session session, MechanismCall call, long unwrappingHandle, byte[] wrapped, Template template) {
+            Session session,
+            MechanismCall call,
+            long unwrappingHandle,
+            byte[] wrapped,
+            Template template,
+            String effects) {
+        return unwrap(session, call, unwrappingHandle, wrapped, template, Optional.of(effects));
+    }
+
+    private Unwrapped unwrap(
+            Session session,
+            MechanismCall call,
+            long unwrappingHandle,
+            byte[] wrapped,
+            Template template,
+            Optional<String> effects) {
         Mechanism mechanism = gate.mechanism(session, call.type());
         KeyWrapper wrapper = able(mechanism, mechanism.wrapper());
         mechanism.checkParameters(call.parameters());
-        return unwrap(session, mechanism, wrapper, call, unwrappingHandle, wrapped, template);
+        return unwrap(session, mechanism, wrapper, call, unwrappingHandle, wrapped, template, effects);
     }
 
     /** Unwraps a key that {@link #wrapAuthenticated} has wrapped. */
@@ -298,7 +344,9 @@ public final class KeyService {
             Session session, MechanismCall call, long unwrappingHandle, byte[] wrapped, Template template, byte[] aad) {
         Mechanism mechanism = gate.mechanism(session, call.type());
         KeyWrapper wrapper = new AuthenticatedWrapper(mechanism, aad, nonces.toWrap(session));
-        return keep(session, unwrap(session, mechanism, wrapper, call, unwrappingHandle, wrapped, template));
+        return keep(
+                session,
+                unwrap(session, mechanism, wrapper, call, unwrappingHandle, wrapped, template, Optional.empty()));
     }
 
     private Unwrapped unwrap(
@@ -308,7 +356,8 @@ public final class KeyService {
             MechanismCall call,
             long unwrappingHandle,
             byte[] wrapped,
-            Template asked) {
+            Template asked,
+            Optional<String> effects) {
         HsmObject unwrappingKey = session.access().openSource(unwrappingHandle, Fault.UNWRAPPING_KEY_HANDLE_INVALID);
         gate.rights().requireUse(session, AuditAction.KEY_UNWRAP, unwrappingKey, call, Cka.CKA_UNWRAP);
         session.access().rules().unwrapBy(call, unwrappingKey);
@@ -332,17 +381,22 @@ public final class KeyService {
         AuthenticatedWrapper.bindAssociated(lease, wrapper);
         lease.bind(wrapped);
         lease.bind(CallBytes.template(template));
-        NewKey parts = KeyUse.computed(lease, () -> {
+        Lease ready = effects.isPresent() && lease instanceof GovernedUse governed
+                ? governed.toMake(effects.get()).storing()
+                : storing(session, AuditAction.KEY_UNWRAP, lease, List.of(draft));
+        HsmObject key = Permit.compute(ready, permit -> {
             boolean secret = objectClass == Cko.CKO_SECRET_KEY;
-            try (SecretBytes unwrapped = wrapper.unwrap(unwrappingKey, wrapped, call.parameters(), length(template));
+            try (SecretBytes unwrapped = new KeySteps(permit)
+                            .unwrap(wrapper, unwrappingKey, wrapped, call.parameters(), length(template));
                     SecretBytes serialised =
                             secret ? ZeroPadding.removed(unwrapped, wrapper.unit(), template) : unwrapped.copy()) {
                 session.access().rules().unwrapped(objectClass, PrivateKeyForm.is(unwrapped));
-                return mechanisms.codec(keyType.asLong()).parse(objectClass, serialised);
+                HsmObject made = keeper.key(
+                        draft, mechanisms.codec(keyType.asLong()).parse(objectClass, serialised), -1, false, false);
+                session.access().rules().strongEnough(made.attributes());
+                return made;
             }
         });
-        HsmObject key = keeper.key(draft, parts, -1, false, false);
-        session.access().rules().strongEnough(key.attributes());
         return new Unwrapped(key, call.type(), lease, gate.indicator().counts(call, unwrappingKey, Cka.CKA_UNWRAP));
     }
 

@@ -9,9 +9,9 @@ import org.ferrohsm.core.call.MessageOutcome;
 import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.CallBytes;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
+import org.ferrohsm.core.operation.Permit;
 import org.ferrohsm.core.operation.TrailedStream;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Session;
@@ -22,6 +22,11 @@ import org.ferrohsm.crypto.object.HsmObject;
 
 /** The wrapping of one key under another (PKCS#11 3.2 sections 5.18.3 and 5.18.6). */
 final class KeyWrapping {
+    /** An RSA key has two integers as long as its modulus, and five of half that length. DSA and DH keys have fewer. */
+    private static final int MODULI_IN_KEY = 5;
+
+    private static final int FRAMING = 128;
+
     private final MechanismTable mechanisms;
     private final Gate gate;
     private final Nonces nonces;
@@ -95,19 +100,23 @@ final class KeyWrapping {
         KeyService.requireType(mechanism, wrappingKey, Fault.WRAPPING_KEY_TYPE_INCONSISTENT);
         HsmObject key = session.access().openSource(handle, Fault.KEY_HANDLE_INVALID);
         gate.rights().requireUse(session, AuditAction.KEY_WRAP, wrappingKey, call, Cka.CKA_WRAP);
-        requireWrappable(session, call, wrappingKey, key);
+
         Lease lease = gate.admitWrap(session, wrappingKey, key, call);
         lease.bind(CallBytes.key(key));
         AuthenticatedWrapper.bindAssociated(lease, wrapper);
-        byte[] wrapped = KeyUse.computed(lease, () -> {
+        if (lease.withholds()) {
+            // Nothing is approved for the sake of a length.
+            int bound = lease.recordingFailure(
+                    () -> KeySteps.wrappedLength(wrapper, wrappingKey, serialisedBound(key), call.parameters()));
+            if (room < bound) {
+                return Output.lengthOnly(bound);
+            }
+        }
+        byte[] wrapped = Permit.compute(lease, permit -> {
             try (SecretBytes serialised = mechanisms.codec(key.keyType()).serialise(key)) {
-                return wrapper.wrap(wrappingKey, serialised, call.parameters());
+                return new KeySteps(permit).wrap(wrapper, wrappingKey, serialised, call.parameters());
             }
         });
-        if (room < wrapped.length && lease.withholds()) {
-            // Nothing is approved for the sake of a length.
-            return Output.lengthOnly(wrapped.length);
-        }
         lease.used();
         if (room >= wrapped.length) {
             gate.indicator().used(session, call, wrappingKey, Cka.CKA_WRAP);
@@ -115,12 +124,15 @@ final class KeyWrapping {
         return room < wrapped.length ? Output.lengthOnly(wrapped.length) : Output.of(wrapped);
     }
 
-    private void requireWrappable(Session session, MechanismCall call, HsmObject wrappingKey, HsmObject key) {
-        try {
-            Wrappable.require(wrappingKey, key);
-            session.access().rules().wrap(call, wrappingKey, key);
-        } catch (HsmException refusal) {
-            throw gate.refuse(session, AuditAction.KEY_WRAP, key, call.type(), refusal);
+    /** The most bytes that a key has before it is wrapped. In PKCS#8, the length of an integer depends on its value. */
+    private int serialisedBound(HsmObject key) {
+        int modulus = key.attributes().bytes(Cka.CKA_MODULUS).length
+                + key.attributes().bytes(Cka.CKA_PRIME).length;
+        if (modulus > 0) {
+            return MODULI_IN_KEY * modulus + FRAMING;
+        }
+        try (SecretBytes serialised = mechanisms.codec(key.keyType()).serialise(key)) {
+            return serialised.length();
         }
     }
 }

@@ -98,7 +98,7 @@ final class MessageFlow {
             BiFunction<HsmObject, Lease, O> opener) {
         HsmObject key = OperationFlow.key(session, process.mechanism(), process.key());
         Lease lease = gate.admit(session, OperationFlow.action(kind), key, message, kind.usage());
-        return KeyUse.computed(lease, () -> {
+        return lease.recordingFailure(() -> {
             O operation = opener.apply(key, lease);
             gate.indicator().mark(operation, message, key, kind.usage());
             return operation;

@@ -36,13 +36,16 @@ public interface ObjectGuard {
             Session session, AuditAction action, @Nullable HsmObject before, @Nullable HsmObject after);
 
     /**
-     * The approval that a change of stored objects needs because it affects a protected key's certificate or chain.
+     * The approval that a change of stored objects needs because it stores a copy of a protected key, or affects such a key's certificate or chain.
      *
      * @param before null for new objects
      * @param after empty for one that is destroyed
      */
-    Optional<CertificateApproval> certificateApproval(
+    Optional<ObjectApproval> approval(
             Session session, AuditAction action, @Nullable HsmObject before, List<HsmObject> after);
+
+    /** The part of {@link #admit} that needs only the label of a new object. */
+    void requireFreeLabel(Session session, AuditAction action, HsmObject object);
 
     /** What the transaction that erases a token must do first. */
     TokenAdmin.Erasure erasure(TokenDescription token);

@@ -15,6 +15,7 @@ import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.AttributeValue;
+import org.ferrohsm.core.attribute.SecretAttributes;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
@@ -162,20 +163,24 @@ public final class ObjectKeeper {
             }
         }
         ObjectWriter writer = onToken > 0 ? admitted(session, action, List.of(stored)) : access.writer();
-        if (onToken > 0 && lease instanceof GovernedUse governed) {
+        Optional<ObjectApproval> approval =
+                onToken > 0 ? guard.approval(session, action, null, List.of(stored)) : Optional.empty();
+        if (onToken > 0 && approval.isEmpty() && lease instanceof GovernedUse governed) {
             AuditEvent.Builder event = event(session, action, mechanism, stored);
             governed.used(tx -> List.of(writer.insert(tx, access.keys(), event, stored)));
         } else {
+            if (lease instanceof GovernedUse) {
+                // Neither approval is spent while the other is missing.
+                approval.ifPresent(needed -> needed.governance().require(needed.action(), needed.data()));
+            }
             if (lease != null) {
                 lease.used();
             }
             if (onToken > 0) {
                 AuditEvent.Builder event = event(session, action, mechanism, stored);
-                guard.certificateApproval(session, action, null, List.of(stored))
-                        .ifPresentOrElse(
-                                approval -> approval.perform(
-                                        tx -> List.of(writer.insert(tx, access.keys(), event, stored))),
-                                () -> writer.insert(access.keys(), event, stored));
+                approval.ifPresentOrElse(
+                        needed -> needed.perform(tx -> List.of(writer.insert(tx, access.keys(), event, stored))),
+                        () -> writer.insert(access.keys(), event, stored));
             }
         }
         if (onToken > 0) {
@@ -205,6 +210,14 @@ public final class ObjectKeeper {
         return session.access().writer().after(tx -> checks.forEach(check -> check.accept(tx)));
     }
 
+    /** Refuses a protected label before anybody is asked to approve a key that could not be stored under it. */
+    void requireFreeLabel(Session session, AuditAction action, ObjectDraft draft) {
+        guard.requireFreeLabel(
+                session,
+                action,
+                new HsmObject(Identities.dated(random, clock), 1, draft.attributes(), SecretAttributes.none()));
+    }
+
     /** Refuses to copy a key that no place has yet: the copy could protect data. */
     void requireUsable(Session session, HsmObject original) {
         if (original.isKey()) {
@@ -227,7 +240,7 @@ public final class ObjectKeeper {
         TokenAccess access = session.access();
         ObjectWriter writer = admitted(session, AuditAction.OBJECT_CREATE, objects);
         Function<HsmObject, AuditEvent.Builder> event = object -> event(session, AuditAction.OBJECT_CREATE, -1, object);
-        guard.certificateApproval(session, AuditAction.OBJECT_CREATE, null, objects)
+        guard.approval(session, AuditAction.OBJECT_CREATE, null, objects)
                 .ifPresentOrElse(
                         approval -> approval.perform(tx -> objects.stream()
                                 .map(object -> writer.insert(tx, access.keys(), event.apply(object), object))
@@ -262,7 +275,7 @@ public final class ObjectKeeper {
                                 next,
                                 tx -> List.of(writer.update(tx, access.keys(), event, next)));
             } else {
-                guard.certificateApproval(session, AuditAction.OBJECT_CHANGE, before, List.of(next))
+                guard.approval(session, AuditAction.OBJECT_CHANGE, before, List.of(next))
                         .ifPresentOrElse(
                                 approval ->
                                         approval.perform(tx -> List.of(writer.update(tx, access.keys(), event, next))),

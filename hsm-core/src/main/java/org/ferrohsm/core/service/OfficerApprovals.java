@@ -24,7 +24,7 @@ record OfficerApprovals(Gate gate) {
 
     /** The approval that the change of a stored object's attributes needs, if any. */
     Optional<GovernedAction> ofChange(Session session, HsmObject before, HsmObject after) {
-        Optional<GovernedAction> uses = gate.enforcer().ofUses(session, AuditAction.OBJECT_CHANGE, before, after);
+        Optional<GovernedAction> uses = gate.enforcer().ofChange(session, before, after);
         Optional<GovernedAction> trust = ofTrust(session, before, after);
         // A request has one operation, and neither approval stands for the other.
         if (uses.isPresent() && trust.isPresent()) {

@@ -145,17 +145,14 @@ final class OperationFlow {
 
     /** The operation of an admitted key; whatever fails is on record. */
     private static Operation opened(HsmObject key, Lease lease, Supplier<Operation> opener) {
-        try {
+        return lease.recordingFailure(() -> {
             Operation operation = opener.get();
             operation.hold(key.footprint());
             if (asksForPin(key)) {
                 operation.needLogin();
             }
             return operation;
-        } catch (HsmException e) {
-            lease.failed(e.fault());
-            throw e;
-        }
+        });
     }
 
     static boolean asksForPin(HsmObject key) {

@@ -4,6 +4,7 @@ package org.ferrohsm.core.service;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.audit.record.AuditAction;
@@ -19,9 +20,11 @@ import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.GovernedUse;
 import org.ferrohsm.core.governance.ImpliedOperations;
+import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.Requester;
 import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
 import org.ferrohsm.core.profile.Rule;
 import org.ferrohsm.core.secret.ClosedSecretException;
@@ -91,11 +94,34 @@ final class PolicyEnforcer {
         if (use.other != null && !use.other.onToken()) {
             requireCurrent(session, use.withKey(use.other), activePolicy);
         }
-        GovernedAction governedAction =
-                recovery == null ? action(session, use) : action(session, use).asRecovery(recovery);
-        return isFree(session, activePolicy, governedAction, use.key)
-                ? null
-                : new GovernedUse(governance, governedAction);
+        GovernedAction asked = action(session, use, recovery);
+        if (isFree(session, activePolicy, asked, use.key)) {
+            return null;
+        }
+        PolicyDocument policy = Objects.requireNonNull(activePolicy).policy();
+        // A limit alone opens no request, and its uses should not pay for a lookup.
+        if (governance.decide(activePolicy, asked) instanceof Decision.Allow) {
+            return new GovernedUse(governance, asked);
+        }
+        ShownKey key = shown(session, policy, use.key);
+        Optional<ShownKey> other = Optional.ofNullable(use.other).map(wrapped -> shown(session, policy, wrapped));
+        GovernedUse governed = new GovernedUse(
+                governance,
+                action(
+                        session,
+                        new Use(use.action, key.key(), other.map(ShownKey::key).orElse(null), use.call, use.usage),
+                        recovery));
+        key.remark().ifPresent(governed::noting);
+        other.flatMap(ShownKey::remark).ifPresent(governed::noting);
+        return governed;
+    }
+
+    private ShownKey shown(Session session, PolicyDocument policy, HsmObject key) {
+        return ShownKey.of(policy, key, copies.storedCopies(session.access(), key));
+    }
+
+    private GovernedAction action(Session session, Use use, @Nullable KeyState recovery) {
+        return recovery == null ? action(session, use) : action(session, use).asRecovery(recovery);
     }
 
     /** Like {@link #governed}, for a use that the key's rules let go. */
@@ -192,6 +218,7 @@ final class PolicyEnforcer {
                 given,
                 false,
                 List.of(),
+                List.of(),
                 null);
     }
 
@@ -255,11 +282,11 @@ final class PolicyEnforcer {
         }
     }
 
-    private static GovernedAction destruction(Session session, HsmObject key) {
+    private GovernedAction destruction(Session session, HsmObject key) {
         return GovernedAction.onKey(
                 session.access().token(),
                 Gate.requester(session),
-                AuditAction.OBJECT_DESTROY,
+                OpenPgpEntry.destructionOf(session, activePolicy(session), key),
                 GovernedOperation.DESTROY,
                 key);
     }
@@ -300,7 +327,14 @@ final class PolicyEnforcer {
     }
 
     private void destroyUnderPolicy(Session session, HsmObject key, Governance.Work work) {
-        governance.perform(destruction(session, key), CallBytes.digest(CallBytes.key(key)), work);
+        GovernedAction destruction = destruction(session, key);
+        List<HsmObject> staying = copies.storedCopies(session.access(), key).stream()
+                .filter(session.access().confinement()::sees)
+                .toList();
+        governance.perform(
+                staying.isEmpty() ? destruction : destruction.noting(KeyWording.stayingCopies(staying)),
+                CallBytes.digest(CallBytes.key(key)),
+                work);
     }
 
     /** Refuses a change or a copy that would take a key away from a rule of the policy. */
@@ -321,7 +355,8 @@ final class PolicyEnforcer {
         // A copy, or a session object, has no row that an approval could be spent with.
         if ((action == AuditAction.OBJECT_COPY || !before.onToken())
                 && before.firstUse().isStored()
-                && ofUses(session, action, before, after).isPresent()) {
+                && administersUses(session, before)
+                && UseChanges.ofUses(before, after).isPresent()) {
             throw gate.refuse(
                     session,
                     action,
@@ -332,19 +367,26 @@ final class PolicyEnforcer {
         }
     }
 
-    /** The change of a key's uses or dates, if the policy's administration must approve it. */
-    Optional<GovernedAction> ofUses(Session session, AuditAction action, HsmObject before, HsmObject after) {
+    private boolean administersUses(Session session, HsmObject key) {
         ActivePolicy activePolicy = activePolicy(session);
-        if (activePolicy == null
-                || !before.isKey()
-                || !activePolicy.policy().administersUsesOf(GovernedAction.facts(before))) {
+        return activePolicy != null
+                && key.isKey()
+                && activePolicy.policy().administersUsesOf(GovernedAction.facts(key));
+    }
+
+    /** The change of a stored key's attributes, if the policy's administration must approve it. */
+    Optional<GovernedAction> ofChange(Session session, HsmObject before, HsmObject after) {
+        if (!administersUses(session, before)) {
             return Optional.empty();
         }
-        return UseChanges.describe(before, after)
+        boolean isAll = Objects.requireNonNull(activePolicy(session))
+                .policy()
+                .administersChangesOf(GovernedAction.facts(before));
+        return (isAll ? UseChanges.ofAll(before, after) : UseChanges.ofUses(before, after))
                 .map(what -> GovernedAction.onKey(
                         session.access().token(),
                         Gate.requester(session),
-                        action,
+                        AuditAction.OBJECT_CHANGE,
                         GovernedOperation.ATTRIBUTES,
                         before,
                         what));

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.call.MechanismCall;
@@ -23,6 +24,8 @@ import org.ferrohsm.core.governance.SavedUse;
 import org.ferrohsm.core.governance.module.Message;
 import org.ferrohsm.core.governance.policy.SignedFormat;
 import org.ferrohsm.core.operation.Operation;
+import org.ferrohsm.core.operation.Permit;
+import org.ferrohsm.core.operation.SealedOutcome;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.AwaitedCall;
 import org.ferrohsm.core.session.AwaitedCall.Completed;
@@ -75,14 +78,17 @@ public final class SavedCalls {
                 throw unsaveable(function);
             }
             Operation operation = session.running(kind);
-            // A shared key signs only once the call is approved, so its input takes the place of a result.
-            byte[] result = lease instanceof SharedSigning.Use shared ? shared.saved() : operation.awaitedResult();
-            session.application().quota().requireSize(result.length);
+            session.application().quota().requireSize(operation.awaitedLength());
             SavedUse saved;
             try (SecretBytes key = key(keys.tokenKey(), call.request())) {
+                UnaryOperator<byte[]> sealer =
+                        result -> Envelope.seal(key, associated("result", call.request()), result, random);
+                // A shared key signs only once the call is approved, so its input takes the place of an outcome.
                 saved = use.saved(
                         function,
-                        Envelope.seal(key, associated("result", call.request()), result, random),
+                        lease instanceof SharedSigning.Use shared
+                                ? sealer.apply(shared.saved())
+                                : operation.sealOutcome(sealer),
                         message -> Envelope.seal(key, associated("message", call.request()), message, random));
             }
             if (saved == null) {
@@ -126,19 +132,28 @@ public final class SavedCalls {
         synchronized (session) {
             session.refuseSecondAwaited(function);
             GovernedUse governed = use.by(governance, token, Gate.requester(session), key, given(use), message)
-                    .guardedBy(session.access()::newest, () -> requireState(session, use, key));
+                    .guardedBy(session.access()::newest, () -> requireState(session, use, key))
+                    .whenApproved(() -> session.access()
+                            .rules()
+                            .firstUse(
+                                    key,
+                                    Objects.requireNonNull(use.mechanism()),
+                                    use.operation().use().orElseThrow()));
             SharedSigning.Use shared =
                     SharedKey.is(key.attributes()) ? signing.resume(session, key, saved, governed) : null;
             Lease lease = shared == null ? governed : shared;
-            byte[] result = shared == null ? saved : shared.signature();
-            if (Math.max(0, room) < result.length) {
-                return Output.lengthOnly(result.length);
+            byte[] plain = shared == null ? saved : shared.signature();
+            SealedOutcome outcome = use.isOutcome() ? new SealedOutcome(saved) : null;
+            int bound = outcome == null ? plain.length : outcome.bound();
+            if (Math.max(0, room) < bound) {
+                return Output.lengthOnly(bound);
             }
             session.await(new AwaitedCall(
                     function,
                     0,
                     kept.request(),
                     () -> {
+                        byte[] result = Permit.compute(lease, permit -> outcome == null ? plain : outcome.open(permit));
                         lease.used();
                         return new Completed(Output.of(result), 0);
                     },

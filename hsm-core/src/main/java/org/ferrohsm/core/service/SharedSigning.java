@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.service;
 
+import java.io.ByteArrayOutputStream;
 import java.util.Optional;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.log.Lease;
@@ -55,19 +56,21 @@ public final class SharedSigning {
             return new SignOperation(factory.open(key, call.parameters()), lease);
         }
         Use use = new Use(session, key, call, lease);
-        return new SignOperation(new WholeSigner(SigningCall.MAX_INPUT, use.signature.length, use::take), use);
+        return new SignOperation(
+                new WholeSigner(SigningCall.MAX_INPUT, use.signature.length, whole -> use.signature), use);
     }
 
     /** Takes up what {@link Use#saved} has written. */
     Use resume(Session session, HsmObject key, byte[] saved, Lease lease) {
         return Codec.decode("the saved call", saved, fields -> {
             Use use = new Use(session, key, SigningCall.mechanism(fields), lease);
-            use.take(fields.anyBytes(6));
+            use.parts.writeBytes(fields.anyBytes(6));
+            use.pad();
             return use;
         });
     }
 
-    /** One signature. Its operation holds an array of zeros, also while it waits for approval, and {@link #used} fills that in. */
+    /** One signature. Its operation holds an array of zeros, and {@link #used} fills that in. */
     final class Use implements Lease {
         private final Session session;
         private final HsmObject key;
@@ -75,8 +78,10 @@ public final class SharedSigning {
         private final Lease lease;
         private final byte[] salt;
         private final byte[] signature;
+        private final ByteArrayOutputStream parts = new ByteArrayOutputStream();
         private byte[] input = new byte[0];
         private byte[] block = new byte[0];
+        private Optional<RequestRecord> approval = Optional.empty();
 
         private Use(Session session, HsmObject key, MechanismCall call, Lease lease) {
             this.session = session;
@@ -96,13 +101,12 @@ public final class SharedSigning {
         }
 
         /** Pads now, so that nobody is asked to approve what the members would refuse. */
-        private byte[] take(byte[] whole) {
+        private void pad() {
+            input = parts.toByteArray();
             Group.PublicKey publicKey = Epoch.of(key).publicKey();
             if (publicKey.isRsa()) {
-                block = SharedSignatures.rsaBlock(call, whole, salt, publicKey.modulus(), engines);
+                block = SharedSignatures.rsaBlock(call, input, salt, publicKey.modulus(), engines);
             }
-            input = whole;
-            return signature;
         }
 
         byte[] signature() {
@@ -127,8 +131,6 @@ public final class SharedSigning {
 
         @Override
         public void used() {
-            Optional<RequestRecord> approval =
-                    lease instanceof GovernedUse governed ? governed.approval() : Optional.empty();
             SigningCall approved = new SigningCall(
                     call,
                     CallBytes.digest(input),
@@ -137,7 +139,7 @@ public final class SharedSigning {
                             .flatMap(record -> record.votes().values().stream())
                             .map(Vote::encode)
                             .toList());
-            byte[] made = KeyUse.computed(lease, () -> {
+            byte[] made = lease.recordingFailure(() -> {
                 // A dealing may have ended since the operation began.
                 Epoch epoch = Epoch.of(session.access().newest(key));
                 JointSignature joint = new JointSignature(links, epoch, approved, input, this::recordWrong);
@@ -160,11 +162,12 @@ public final class SharedSigning {
         @Override
         public void bind(byte[] part) {
             lease.bind(part);
+            parts.writeBytes(part);
         }
 
         @Override
         public int held() {
-            return lease.held() + input.length;
+            return lease.held() + parts.size();
         }
 
         @Override
@@ -172,9 +175,15 @@ public final class SharedSigning {
             return true;
         }
 
+        /** The approval is spent only once the co-signers have answered. Their absence says nothing of the key. */
         @Override
         public void goOn() {
-            lease.goOn();
+            pad();
+            if (lease instanceof GovernedUse governed) {
+                approval = governed.approval();
+            } else {
+                lease.goOn();
+            }
         }
 
         @Override

@@ -148,7 +148,7 @@ public final class Session {
     public void begin(OperationKind kind, Operation operation) {
         refuseSecond(kind);
         if (patient) {
-            operation.bePatient();
+            operation.bePatient(asynchronous());
         }
         operations.put(kind, operation);
     }

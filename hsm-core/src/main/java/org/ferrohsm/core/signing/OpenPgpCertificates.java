@@ -206,7 +206,7 @@ public record OpenPgpCertificates(BatchSigning signing, NamedKeys named) {
         return new OpenPgpWriter(signing, store)
                 .write(
                         new Proposal(
-                                Kind.ARRIVAL,
+                                own.isPresent() && displaced.isEmpty() ? Kind.UPDATE : Kind.ARRIVAL,
                                 description,
                                 result.encoded(),
                                 tx -> both(store.of(tx, key), isSubkey ? store.of(tx, primary) : Optional.empty()),

@@ -24,7 +24,6 @@ import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.approval.Digests;
 import org.ferrohsm.core.governance.approval.ShownText;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
-import org.ferrohsm.core.governance.policy.KeyFacts;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.openpgp.Amendment;
 import org.ferrohsm.core.openpgp.OpenPgpCertificate;
@@ -44,6 +43,8 @@ record OpenPgpWriter(BatchSigning signing, OpenPgpStore store) {
     enum Kind {
         /** A first certificate, or one that was signed elsewhere: the administration, unless signers vote on it. */
         ARRIVAL,
+        /** The same for a newer form of the stored certificate. It may revoke the key, so the key's state does not matter. */
+        UPDATE(KeyState.RETIRED, KeyState.SUSPENDED, KeyState.COMPROMISED),
         /** {@code --replace}: the administration. Version 1 of the policy leaves it to the signers, as release 1.0.0 did. */
         REPLACEMENT,
         /** Any other signature by the primary key: the administration. */
@@ -103,7 +104,8 @@ record OpenPgpWriter(BatchSigning signing, OpenPgpStore store) {
                 Digests.of(OpenPgpEntry.PURPOSE, SignFiles.pack(List.of(proposal.content, planned))),
                 new byte[0],
                 Collections.nCopies(proposal.signatures, Map.of("format", CertifyOpenPgp.RESULT)),
-                policy.filter(each -> isOutOfUse || isAdministered(each, proposal, members.keySet()))
+                policy.filter(each -> (isOutOfUse && proposal.kind != Kind.UPDATE)
+                                || isAdministered(each, proposal, members.keySet()))
                         .isPresent());
         return signing.signTogether(
                 session,
@@ -136,7 +138,7 @@ record OpenPgpWriter(BatchSigning signing, OpenPgpStore store) {
     }
 
     private boolean isAdministered(PolicyDocument policy, Proposal proposal, Set<HsmObject> members) {
-        Kind kind = proposal.kind;
+        Kind kind = proposal.kind == Kind.UPDATE ? Kind.ARRIVAL : proposal.kind;
         Map.Entry<OpenPgpKey, HsmObject> first =
                 proposal.signers.entrySet().iterator().next();
         HsmObject key = first.getValue();
@@ -145,12 +147,7 @@ record OpenPgpWriter(BatchSigning signing, OpenPgpStore store) {
         if (!hasSubkeys && members.stream().map(GovernedAction::facts).noneMatch(policy::protects)) {
             return false;
         }
-        KeyFacts facts = GovernedAction.facts(key);
-        boolean isVoted = policy.alwaysAsks(GovernedOperation.SIGN, facts)
-                && policy.approvalFor(GovernedOperation.SIGN, facts)
-                                .orElseThrow()
-                                .activationUses()
-                        == null;
+        boolean isVoted = policy.asksEachTime(GovernedOperation.SIGN, GovernedAction.facts(key));
         if (!policy.administersEverything()) {
             boolean isAlone = !hasSubkeys
                     && members.stream()

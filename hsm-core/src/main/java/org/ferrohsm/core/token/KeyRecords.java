@@ -4,16 +4,24 @@ package org.ferrohsm.core.token;
 
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.ferrohsm.core.attribute.AttributeSet;
+import org.ferrohsm.core.attribute.AttributeValue;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyStatus;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.Hkdf;
 import org.ferrohsm.crypto.primitive.HmacSha256;
+import org.ferrohsm.store.api.IndexColumn;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.entry.EntryKind;
@@ -32,7 +40,11 @@ public final class KeyRecords {
     public enum By {
         NAME,
         ID,
-        VALUE
+        VALUE,
+        /** The index columns for the class and the label of an object that a salvage has left out. */
+        LOST_ROW,
+        /** A name that an object's label has spelt in a way which no index finds. */
+        SPELLING
     }
 
     private final RootKey root;
@@ -58,6 +70,29 @@ public final class KeyRecords {
 
     public void remove(StoreWriter tx, UUID token, By by, byte[] subject) {
         entry(token, by, subject).remove(tx);
+    }
+
+    /** What stands for the name of an object that cannot be read any more. */
+    public static byte[] lostRow(Map<IndexColumn, byte[]> columns) {
+        return Binding.of("lost row")
+                .with(columns.getOrDefault(IndexColumn.OBJECT_CLASS, new byte[0]))
+                .with(columns.getOrDefault(IndexColumn.LABEL, new byte[0]))
+                .bytes();
+    }
+
+    /** The subjects of the records that a salvage may have left for a key with this class and name. */
+    public static List<byte[]> lostRows(TokenKeys keys, long objectClass, String name) {
+        Template visible = Template.builder()
+                .put(Cka.CKA_CLASS, objectClass)
+                .put(Cka.CKA_LABEL, name)
+                .build();
+        return Stream.of(
+                        visible,
+                        visible.toBuilder()
+                                .put(KeyStatus.HIDDEN, AttributeValue.empty())
+                                .build())
+                .map(row -> lostRow(BlindIndex.columns(keys, row::get)))
+                .toList();
     }
 
     /** What stands for the value of a private or secret key. Its copies have the same. */

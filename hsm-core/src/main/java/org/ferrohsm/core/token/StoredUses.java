@@ -3,8 +3,10 @@
 package org.ferrohsm.core.token;
 
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.AttributeValue;
+import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.profile.FirstUses;
@@ -29,17 +31,57 @@ final class StoredUses implements FirstUses {
     public long opener(HsmObject half, long wanted) {
         boolean decides = half.onToken() || half.objectClass() == Cko.CKO_PUBLIC_KEY;
         return half.firstUse().opener(wanted, first -> {
-            AttributeSet known = decides
-                    ? decided(half, Cka.CKA_ALLOWED_MECHANISMS, AttributeValue.ofMechanisms(first))
-                    : access.writer().binding(access.keys(), half);
-            return Optional.ofNullable(known.get(Cka.CKA_ALLOWED_MECHANISMS))
-                    .map(mechanisms -> mechanisms.asMechanisms()[0])
-                    .orElse(0L);
+            return openerIn(
+                    decides
+                            ? decided(half, Cka.CKA_ALLOWED_MECHANISMS, AttributeValue.ofMechanisms(first))
+                            : binding(half));
         });
     }
 
+    @Override
+    public boolean hasPrivateHalf(HsmObject publicKey) {
+        Template.Builder half =
+                Template.builder().put(Cka.CKA_CLASS, Cko.CKO_PRIVATE_KEY).put(Cka.CKA_TOKEN, true);
+        LongStream.of(Cka.CKA_LABEL, Cka.CKA_ID, Cka.CKA_MODULUS)
+                .forEach(type -> half.put(type, publicKey.attributes().bytes(type)));
+        return access.find(half.build()).length > 0;
+    }
+
+    @Override
+    public FirstUses preview() {
+        return new FirstUses() {
+            @Override
+            public KeyPurpose purpose(HsmObject key, KeyPurpose wanted) {
+                if (!key.firstUse().isStored()) {
+                    return StoredUses.this.purpose(key, wanted);
+                }
+                return key.firstUse()
+                        .known()
+                        .or(() -> Optional.of(binding(key))
+                                .filter(known -> known.contains(KeyPurpose.ATTRIBUTE))
+                                .map(KeyPurpose::of))
+                        .orElse(wanted);
+            }
+
+            @Override
+            public long opener(HsmObject half, long wanted) {
+                return half.firstUse().opener(wanted, first -> openerIn(binding(half)));
+            }
+        };
+    }
+
+    private static long openerIn(AttributeSet known) {
+        return Optional.ofNullable(known.get(Cka.CKA_ALLOWED_MECHANISMS))
+                .map(mechanisms -> mechanisms.asMechanisms()[0])
+                .orElse(0L);
+    }
+
+    private AttributeSet binding(HsmObject key) {
+        return access.writer().binding(access.keys(), key);
+    }
+
     private AttributeSet decided(HsmObject key, long attribute, AttributeValue first) {
-        AttributeSet known = access.writer().binding(access.keys(), key);
+        AttributeSet known = binding(key);
         return known.contains(attribute)
                 ? known
                 : access.writer().bind(access.keys(), access.actor(), key, attribute, first);

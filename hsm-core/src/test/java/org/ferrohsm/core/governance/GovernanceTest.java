@@ -31,6 +31,7 @@ import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fixture.GovernedToken;
 import org.ferrohsm.core.governance.approval.RequestState;
+import org.ferrohsm.core.governance.approval.RequestWording;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.governance.people.Passkey;
 import org.ferrohsm.core.governance.policy.Decision;
@@ -254,7 +255,7 @@ class GovernanceTest {
         UUID request = refused(() -> governed.fixture.hsm.lifecycle().retag(session, key, "slow"));
         assertEquals(
                 "give the key \"signing\" the policy tags slow in place of release, which exempts it from a policy rule",
-                governed.request(request).request().description());
+                RequestWording.action(governed.request(request).request()));
         assertFault(Fault.FUNCTION_REJECTED, () -> governed.approve(request, governed.alice), "1 of officers");
         governed.approve(request, governed.olga);
         governed.fixture.hsm.lifecycle().retag(session, key, "slow");

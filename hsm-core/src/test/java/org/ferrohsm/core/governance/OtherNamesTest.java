@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import org.ferrohsm.core.admin.KeyFingerprint;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.call.AttributeReading;
 import org.ferrohsm.core.call.MechanismCall;
@@ -25,6 +27,7 @@ import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fixture.GovernedToken;
 import org.ferrohsm.core.fixture.HsmFixture;
+import org.ferrohsm.core.governance.approval.RequestWording;
 import org.ferrohsm.core.mechanism.parameter.GcmParameters;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
@@ -190,7 +193,12 @@ class OtherNamesTest {
             crypto.signRecover(session, number, Output.UNLIMITED);
         });
         var waiting = governed.governance().requests(governed.token).get(0).request();
-        assertEquals("decrypt once with the key \"release\", which gives sign too", waiting.description());
+        assertEquals("decrypt once with the key \"release\", which gives sign too", RequestWording.action(waiting));
+        byte[] publicKey = session.access()
+                .open(key, Fault.KEY_HANDLE_INVALID)
+                .attributes()
+                .bytes(Cka.CKA_PUBLIC_KEY_INFO);
+        assertEquals(Optional.of(KeyWording.fingerprint(publicKey)), KeyFingerprint.in(waiting.description()));
     }
 
     @Test

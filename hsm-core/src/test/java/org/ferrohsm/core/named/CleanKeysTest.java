@@ -137,6 +137,21 @@ class CleanKeysTest {
     }
 
     @Test
+    void a_large_token_finds_unusual_labels_from_before_its_policy() {
+        IntStream.range(0, 200).forEach(i -> secret("key-" + i, ""));
+        long planted = secret("next@99", "");
+        hsm.objects().change(user, secret("plain", ""), labelled("\tthen"));
+        change(NamedChange.rename(Target.named("key-1"), "last@50"));
+        approved(this::applyPolicy);
+
+        for (String name : List.of("next", "then", "last")) {
+            assertUnclean("does not belong", () -> secret(name, "release"));
+        }
+        hsm.objects().destroy(user, planted);
+        secret("next", "release");
+    }
+
+    @Test
     void a_copy_of_a_free_key_cannot_be_unwrapped_under_a_protecting_tag() {
         approved(this::applyPolicy);
         long wrapping = governed.fixture.wrappingKey(user);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.crypto.object;
 
+import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,11 @@ public final class FirstUse {
             decided = purpose;
         }
         return purpose;
+    }
+
+    /** What the key is for, if this process has learned that. */
+    public Optional<KeyPurpose> known() {
+        return Optional.ofNullable(decided);
     }
 
     /** The mechanism that opens what is wrapped for a key pair, as {@code store} has it. */

@@ -26,7 +26,7 @@ public record VersionId(long number, Optional<Long> created) {
     public static final long HIGHEST = Cka.CKA_VENDOR_DEFINED | 0x46484d0aL;
 
     /** CKA_FERROHSM_RELABELS: how many of an object's changes only made way for another version. */
-    private static final long RELABELS = Cka.CKA_VENDOR_DEFINED | 0x46484d0cL;
+    public static final long RELABELS = Cka.CKA_VENDOR_DEFINED | 0x46484d0cL;
 
     /** "fhsm" in ASCII. */
     private static final int MARK = 0x6668736d;

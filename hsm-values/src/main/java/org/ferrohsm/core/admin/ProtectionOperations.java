@@ -67,9 +67,12 @@ public interface ProtectionOperations {
      *
      * @param binding whether a key that is not protected is an error, and not just a warning
      * @param rehearsal whether this is a scratch store
-     * @param unverifiable what the verdicts assume, because the daemon cannot check it
+     * @param unverifiable what the verdicts assume, because the daemon cannot check it. Further remarks follow, each after {@link #NEXT_REMARK}
      */
     record Report(List<KeyVerdict> verdicts, boolean binding, boolean rehearsal, String unverifiable) {
+        /** Earlier releases print what follows it as the next sentence, so the wire needs no new field. */
+        public static final String NEXT_REMARK = ".\n";
+
         public static final Report NONE = new Report(List.of(), false, false, "");
 
         /** What stands for the report of a daemon that is too old to give one. */
@@ -103,7 +106,8 @@ public interface ProtectionOperations {
                         "This is a rehearsal in a scratch store, which protects no key. docs/start/production.md sets up a real one.");
             }
             if (!unverifiable.isEmpty()) {
-                remarks.add("FerroHSM cannot check " + unverifiable + ".");
+                remarks.addAll(
+                        ("FerroHSM cannot check " + unverifiable + ".").lines().toList());
             }
             return remarks;
         }

@@ -145,8 +145,10 @@ final class Ballots {
 
     /** Whether a voter belongs to a request's regular quorum. */
     boolean isAsked(Ballot ballot, String voter) {
-        return (ballot.request.passkeys() || !Authenticator.isPasskey(voter))
-                && isAmong(ballot.request.quorum(), ballot, voter);
+        Quorum quorum = ballot.request.quorum();
+        return Authenticator.isPasskey(voter)
+                ? ballot.request.passkeys() && isAmong(quorum.parts().get(0), ballot, voter)
+                : isAmong(quorum, ballot, voter);
     }
 
     /** The honest people whom a request asks. */
@@ -172,8 +174,7 @@ final class Ballots {
     private boolean isAmong(Quorum quorum, Ballot ballot, String voter) {
         return world.token
                 .keyOf(voter)
-                .filter(key -> !ballot.isBy(key)
-                        && !Collections.disjoint(key.groups(), quorum.counts().keySet()))
+                .filter(key -> !ballot.isBy(key) && !Collections.disjoint(key.groups(), quorum.groups()))
                 .isPresent();
     }
 
@@ -197,23 +198,29 @@ final class Ballots {
                 && token.policy().stream().allMatch(policy -> policy.revision() == ballot.request.policyVersion())
                 && waited.compareTo(Rules.duration(terms, "decide-within", "PT24H")) <= 0
                 && !world.callBegan().isAfter(ballot.lastVote.plus(Rules.duration(terms, "use-within", "PT1H")))
-                && ((hasQuorum(ballot, terms, token)
-                                && token.fills(
-                                        ballot.request.quorum().counts(), counting(ballot, terms, token)::contains))
+                && ((hasQuorum(ballot, terms, token) && hasOwnQuorum(ballot, token))
                         || (emergency.has("after")
                                 && waited.plus(TOLERANCE).compareTo(Rules.duration(emergency, "after", "")) >= 0
                                 && hasQuorum(ballot, emergency, token)));
     }
 
-    private static boolean hasQuorum(Ballot ballot, JsonNode terms, Inventory token) {
-        return token.fills(Rules.seats(terms), counting(ballot, terms, token)::contains);
+    /** The administration is counted separately, and never by passkeys. */
+    private static boolean hasOwnQuorum(Ballot ballot, Inventory token) {
+        Quorum quorum = ballot.request.quorum();
+        return token.fills(quorum.counts(), counting(ballot, ballot.request.passkeys(), token)::contains)
+                && token.fills(quorum.administration(), counting(ballot, false, token)::contains);
     }
 
-    /** The keys whose approvals count under a rule's terms. */
-    private static List<PersonKey> counting(Ballot ballot, JsonNode terms, Inventory token) {
+    private static boolean hasQuorum(Ballot ballot, JsonNode terms, Inventory token) {
+        return token.fills(
+                Rules.seats(terms),
+                counting(ballot, terms.path("passkeys").asText().equals("allow"), token)::contains);
+    }
+
+    /** The keys whose approvals count. */
+    private static List<PersonKey> counting(Ballot ballot, boolean passkeys, Inventory token) {
         return ballot.approvers.stream()
-                .filter(voter -> !Authenticator.isPasskey(voter)
-                        || terms.path("passkeys").asText().equals("allow"))
+                .filter(voter -> passkeys || !Authenticator.isPasskey(voter))
                 .flatMap(voter -> token.keyOf(voter).stream())
                 .filter(key -> !ballot.isBy(key))
                 .toList();

@@ -63,11 +63,18 @@ final class Commands {
                         ADVISED.matcher(text).results().map(found -> found.group(1)),
                         IN_WORDS.matcher(text).results().map(found -> "key " + found.group(2) + " " + found.group(1)))
                 .filter(line -> !line.matches("(daemon|serve|doctor|store salvage|backup restore|.*--help).*"))
-                .distinct().toList(); }
+                .distinct()
+                .toList();
+    }
 
     /** What docs/runbooks/lost-seal.md says for each missing key file that a text names. */
     static List<String> replacingLostSeals(String text) {
-        return LOST_SEAL.matcher(text).results().map(found -> found.group(1)).distinct()
-                .flatMap(seal -> Stream.of("seal add " + seal + "-new --type file", "seal remove " + seal)).toList();
+        return LOST_SEAL
+                .matcher(text)
+                .results()
+                .map(found -> found.group(1))
+                .distinct()
+                .flatMap(seal -> Stream.of("seal add " + seal + "-new --type file", "seal remove " + seal))
+                .toList();
     }
 }

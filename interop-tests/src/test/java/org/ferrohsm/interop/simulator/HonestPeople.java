@@ -114,9 +114,17 @@ final class HonestPeople {
         }
         world.say(voters + " approve: " + ballot.headline());
         boolean isByApprover = ballot.request.subject().requester().describe().contains(Account.EVE.id());
-        if (world.ballots.is(ballot, RequestState.PENDING) && world.progress.isCalm() && !isByApprover) {
+        boolean hasEnoughPeople = ballot.request.quorum().parts().stream()
+                .allMatch(part -> world.token.fills(part.counts(), key -> true));
+        // Several rules can together need more people than there are. The request is opened if an emergency can
+        // complete it.
+        boolean needsEmergency = !hasEnoughPeople && ballot.request.emergency() != null;
+        if (world.ballots.is(ballot, RequestState.PENDING)
+                && world.progress.isCalm()
+                && !isByApprover
+                && !needsEmergency) {
             fail(
-                    world.token.fills(ballot.request.quorum().counts(), key -> true)
+                    hasEnoughPeople
                             ? "all approvers together cannot complete a request"
                             : "a request needs more people than there are",
                     ballot.request.quorum().toString());

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ferrohsm.core.backup.place.FolderPlace;
 import org.ferrohsm.crypto.object.KeyState;
 
@@ -213,8 +214,8 @@ final class KeyCheck {
         Outcome restored =
                 Restores.restore(world, machine, world.place.volume.disk().toString());
         Optional<Inventory> found = Restores.contents(world, machine, restored);
-        List<Object> lacking = new ArrayList<>(lacking(found.orElse(Inventory.EMPTY), world.time.trueTime()));
-        found.map(restrictions::missingIn).ifPresent(lacking::addAll);
+        List<?> lacking =
+                found.<List<?>>map(this::lackingNow).orElseGet(() -> lacking(Inventory.EMPTY, world.time.trueTime()));
         String detail = lacking
                 + (world.place.wasSetUpWhileAway() ? ", and the place was set up on its empty mount point: " : ": ")
                 + restored.text();
@@ -269,8 +270,7 @@ final class KeyCheck {
                 : !restored.isDone() && backup.token.seals().equals(sealsInSafe)) {
             world.fail(Check.KEYS, "a backup does not give back its keys", restored.text());
         }
-        List<Key> lacking =
-                found.map(token -> lacking(token, world.time.trueTime())).orElse(List.of());
+        List<Object> lacking = found.map(this::lackingNow).orElse(List.of());
         if (!lacking.isEmpty()
                 && world.setup.hasPlace
                 && !restored.text().contains(world.place.volume.folder.toString())) {
@@ -298,7 +298,9 @@ final class KeyCheck {
                         world.fail(
                                 Check.KEYS,
                                 "a restore until a time lacks an earlier key, and does not say so",
-                                lacking + ": " + restored.text());
+                                lacking
+                                        + (world.place.hasLostChain() ? ", and a chain was deleted: " : ": ")
+                                        + restored.text());
                     }
                     lacking(found, world.time.trueTime()).stream()
                             .filter(key -> found.keys().containsKey(key.id())
@@ -329,7 +331,7 @@ final class KeyCheck {
         Outcome restored = Restores.restore(world, machine, copy.toString());
         if (!ADMISSION.matcher(restored.text()).find()
                 && Restores.contents(world, machine, restored)
-                        .filter(found -> !lacking(found, world.time.trueTime()).isEmpty())
+                        .filter(found -> !lackingNow(found).isEmpty())
                         .isPresent()) {
             world.fail(
                     Check.KEYS,
@@ -339,6 +341,13 @@ final class KeyCheck {
                     restored.text());
         }
         return restored;
+    }
+
+    /** The keys and restrictions that a restored token lacks. */
+    private List<Object> lackingNow(Inventory found) {
+        return Stream.<Object>concat(
+                        lacking(found, world.time.trueTime()).stream(), restrictions.missingIn(found).stream())
+                .toList();
     }
 
     /** The keys from before a time that a restored token lacks, or that it would use although they were stopped. */

@@ -71,7 +71,6 @@ final class Mistakes {
         policy("a quorum that is too large", unreachable, List.of());
         command("apply "
                 + world.newFile("declared", Tasks.withPolicy(world, Tasks.declaration(world, dice), unreachable)));
-        
 
         ObjectNode changed = (ObjectNode) Rules.parse(next).document();
         byte[] noModule = "no module".getBytes(UTF_8);

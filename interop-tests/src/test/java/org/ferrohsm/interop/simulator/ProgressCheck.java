@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * Check 4: honest people can finish. It ends all faults, and follows the remedies that the product prints, and then the runbooks. After
@@ -22,8 +21,6 @@ final class ProgressCheck {
         LOST_CHANGES,
         CHANGED_ROWS
     }
-
-    
 
     private final World world;
     private Harm harm = Harm.NONE;

@@ -343,7 +343,7 @@ final class QuorumCheck {
                 require(administration, "a suspended key is resumed", "");
             }
             if (isProtected(old)) {
-                checkFlags(old, key);
+                checkFlags(old, key, false);
             }
             if (isProtected(old) && !key.name().equals(old.name())) {
                 require(administration, "a protected key is renamed", "");
@@ -358,18 +358,22 @@ final class QuorumCheck {
                 require(administration, "a protected key gets a copy outside its rules", known.name());
                 protectedKeys.remove(key.value());
             } else if (known != null) {
-                checkFlags(before.keys().getOrDefault(known.id(), key), key);
+                checkFlags(before.keys().getOrDefault(known.id(), key), key, true);
             } else if (protectedNames.contains(key.name())
                     && find(List.of(), "").isEmpty()) {
                 fail("a protected name gets another key without an approval", key.toString());
             }
         }
 
-        private void checkFlags(Key old, Key key) {
+        /** Nothing else in the request for a copy would tell approvers of its flags. */
+        private void checkFlags(Key old, Key key, boolean isCopy) {
             old.attributes().asMap().forEach((type, value) -> {
                 if (List.of(AttributeValue.of(true), AttributeValue.of(false)).contains(value)
                         && old.has(type) != key.has(type)) {
-                    require(administration, "a protected key or its copy gets another " + Cka.name(type), "");
+                    require(
+                            administration,
+                            "a protected key or its copy gets another " + Cka.name(type),
+                            isCopy ? Cka.name(type) : "");
                 }
             });
         }

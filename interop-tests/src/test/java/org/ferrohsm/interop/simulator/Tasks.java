@@ -278,11 +278,16 @@ final class Tasks {
     }
 
     static String policyCommand(World world, String text) {
-        return "policy apply " + world.newFile("policy", text) + moduleFile(world, text).map(" --module "::concat).orElse(""); }
+        return "policy apply " + world.newFile("policy", text)
+                + moduleFile(world, text).map(" --module "::concat).orElse("");
+    }
 
     /** Writes the module that a policy names, if it names one. */
     private static Optional<String> moduleFile(World world, String policy) {
-        return Rules.parse(policy).hasModule() ? Optional.of(Folders.write(world.newPath("module"), Prepared.module()).toString()) : Optional.empty();
+        return Rules.parse(policy).hasModule()
+                ? Optional.of(Folders.write(world.newPath("module"), Prepared.module())
+                        .toString())
+                : Optional.empty();
     }
 
     private static Outcome applyFile(World world, Dice dice) {

@@ -59,7 +59,8 @@ final class World implements AutoCloseable {
     Inventory token = Inventory.EMPTY;
 
     private final Path folder = Folders.temporary();
-    private final List<ProcessHandle> earlierProcesses = ProcessHandle.current().children().toList();
+    private final List<ProcessHandle> earlierProcesses =
+            ProcessHandle.current().children().toList();
     private final List<Step> steps = new ArrayList<>();
     private final List<String> ignored = new ArrayList<>();
     private final List<String> story = new ArrayList<>();
@@ -220,7 +221,9 @@ final class World implements AutoCloseable {
         Folders.delete(folder);
         // A node that was killed leaves the process of its policy's modules behind.
         ProcessHandle.current()
-                .children().filter(child -> !earlierProcesses.contains(child)).filter(child -> child.info().commandLine().orElse("").contains("org.ferrohsm.sandbox"))
+                .children()
+                .filter(child -> !earlierProcesses.contains(child))
+                .filter(child -> child.info().commandLine().orElse("").contains("org.ferrohsm.sandbox"))
                 .forEach(ProcessHandle::destroy);
     }
 }

@@ -266,6 +266,17 @@ class OpenPgpKeysTest {
     }
 
     @Test
+    void a_pin_holder_cannot_destroy_a_primary_key_that_no_rule_names() throws Exception {
+        node.asUser("key import {} --label release --primary main", WITH_PHOTO).succeeded();
+        node.asUser("key generate --type ed25519 --label own").succeeded();
+        applyPolicy();
+
+        says(node.run("approval show {}", requestOf(node.asUser("key destroy main --yes"))), "\"main\"");
+        says(node.asUser("policy explain destroy --label main"), "own quorum");
+        node.asUser("key destroy own --yes").succeeded();
+    }
+
+    @Test
     void a_recovered_subkey_has_its_certificate_unless_the_store_has_one_without_it() throws Exception {
         stop();
         node = new Node(home.resolve("site"), "sqlite:" + home.resolve("site/first.db"));

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.UUID;
 import org.ferrohsm.core.admin.JobOrigin;
 import org.ferrohsm.core.admin.JobOrigin.Part;
+import org.ferrohsm.core.admin.KeyFingerprint;
 import org.ferrohsm.core.admin.ServiceOperations;
 import org.ferrohsm.core.admin.ServiceOperations.PasskeyVote;
 import org.ferrohsm.core.admin.ServiceOperations.RequestInfo;
@@ -151,7 +152,7 @@ public record RequestRoutes(ServiceOperations service) {
                 .put("key", request.key())
                 .put("mechanism", request.mechanism())
                 .put("requester", request.requester())
-                .put("description", request.description())
+                .put("description", KeyFingerprint.without(request.description()))
                 .put("purpose", request.purpose())
                 .put("quorum", request.quorum())
                 .put("allowsPasskeys", request.allowsPasskeys())
@@ -167,6 +168,7 @@ public record RequestRoutes(ServiceOperations service) {
                                 ? List.of()
                                 : List.of(request.tags().split(",", -1))));
         JobOrigin.in(request.description()).ifPresent(origin -> view.set("job", job(origin)));
+        KeyFingerprint.in(request.description()).ifPresent(hash -> view.put("publicKeySha256", hash));
         request.dataDigest()
                 .ifPresent(digest -> view.put("dataDigest", HexFormat.of().formatHex(digest)));
         view.set(

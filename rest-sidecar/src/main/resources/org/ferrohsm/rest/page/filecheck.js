@@ -12,6 +12,16 @@ import { matchChecksum, matchFile, takesDigest } from './match.js';
  */
 
 /**
+ * Another IV gives another plaintext, so the input of a cipher is not said to match.
+ * @param {Approval} request
+ * @param {unknown} what
+ * @param {string} [why]
+ */
+const agreement = (request, what, why) => ['encrypt', 'decrypt'].includes(request.operation)
+  ? note('pending', 'The input is ', what, '. Any IV or other parameter is not compared, and changes the result.')
+  : note('done', '✓ The data matches ', what, '.', why ? ` ${why}` : '');
+
+/**
  * The controls for the comparison. `doubt` is told true when one begins, and false once the data has matched, or the approver
  * has chosen to do without.
  * @param {Approval} request
@@ -34,7 +44,7 @@ export function fileCheck(request, doubt) {
     if (turn !== latest) return;
     doubt(!matches);
     fill(outcome, matches
-      ? note('done', '✓ The data matches ', what, '.', why ? ` ${why}` : '')
+      ? agreement(request, what, why)
       : note('failed', '✗ The data does not match ', what, '. ', why ? `${why} ` : '', 'Approve stays off until it does: choose the right file, ask the requester, or deny.'),
     !matches && !why && request.operation === 'sign' && !request.job && h('details.fine', h('summary', 'A program such as gpg may be the reason'),
       h('p', 'gpg, and the signers of CMS, Authenticode and jars, sign more than the file, so their data never matches it. ',

@@ -3,7 +3,7 @@
 // Finds and creates keys.
 
 import { api } from './api.js';
-import { action, empty, filters, go, h, heading, pager, plain, section, table, tags, time } from './dom.js';
+import { action, empty, fill, filters, go, h, heading, note, pager, plain, section, table, tags, time } from './dom.js';
 import { keyPage, newest, pathOf, stateBadge, words } from './key.js';
 
 /**
@@ -69,6 +69,18 @@ function row(key) {
 }
 
 /**
+ * The verdict's remark on the keys that no rule guards. The list does not wait for it, and the Status page reports a failure to get it.
+ * @param {Me} me
+ */
+function unguarded(me) {
+  const element = h('div');
+  const show = (/** @type {{ protection: { remarks: string[] } }} */ { protection }) =>
+    fill(element, protection.remarks.filter(remark => remark.startsWith('No rule guards')).map(remark => note('pending', plain(remark))));
+  if (me.rights.includes('monitor')) api('system').then(show, () => {});
+  return element;
+}
+
+/**
  * @param {Me} me
  * @param {URLSearchParams} query
  */
@@ -81,6 +93,7 @@ async function list(me, query) {
   return [
     heading('Keys', scope, button),
     form,
+    unguarded(me),
     filters('keys', query, [{ name: 'search', label: 'Label or tag' }, { name: 'type', label: 'Type', options: FAMILIES }]),
     items.length > 0 ? h('div.compact', keys) : empty(next ? 'None of these keys match' : 'No keys found', query.size > 0
       ? 'Try a part of the label, or any type.' : ['Create one with ', h('code', 'ferrohsm key generate'), '.']),

@@ -19,7 +19,7 @@ import { backLink, capital, count, difference, said, sentence } from './words.js
  * @typedef {{
  *   id: string, state: keyof typeof STATES, role: 'requester' | 'approver' | 'voted' | 'onlooker',
  *   headline: string, description: string, askedBy: string, origin?: string, job?: Job, missing: string, purpose: string, reason: string, requester: string,
- *   operation: string, key: string, tags: string[], mechanism: string, digest: string, dataDigest?: string,
+ *   operation: string, key: string, tags: string[], mechanism: string, digest: string, dataDigest?: string, publicKeySha256?: string,
  *   opened: string, until: string, usableFor: number, difference: DifferenceLine[], unreadable?: string,
  *   votes: { approver: string, verdict: Verdict, time: string, comment?: string }[],
  *   allowsPasskeys: boolean, passkeys: { person: string, origin: string, id: string }[],
@@ -172,6 +172,7 @@ const technical = (me, request) => h('details', h('summary', 'Technical details'
   Request: [h('code', request.id), ' ', copyButton('Copy the id', request.id, 'Copy')],
   'Request digest': [grouped(request.digest), ' ', copyButton('Copy the digest', request.digest, 'Copy')],
   Key: request.key && [quoted(request.key, Infinity), me.keys.includes('*') && isOpen(request) && [' ', h('a', { href: `#/keys?${new URLSearchParams({ search: request.key })}` }, 'Find the key')]],
+  'SHA-256 of its public key': request.publicKeySha256 && grouped(request.publicKeySha256),
   'Policy tags': request.tags.length > 0 && tags(request.tags),
   Mechanism: request.mechanism && h('code', request.mechanism),
   History: me.rights.includes('audit') && h('a', { href: `#/audit?request=${request.id}` }, 'This request in the audit log'),

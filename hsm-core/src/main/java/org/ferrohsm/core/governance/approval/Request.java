@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param uses how often it may be used; 1 unless it is an activation
  * @param emergency the way in an emergency, null if there is none
  * @param caller the process that opened it; null in requests of version 1
- * @param passkeys whether votes by passkey count
+ * @param passkeys whether votes by passkey count. They never do for the administration
  */
 public record Request(
         UUID id,
@@ -57,6 +57,8 @@ public record Request(
     private static final long WITHOUT_CALLER = 1;
     private static final long WITH_CALLER = 2;
     private static final long WITH_PASSKEYS = 3;
+    /** What a separate quorum of the administration adds to the last two. */
+    private static final long WITH_ADMINISTRATION = 2;
 
     /** Whether it opens a key for a time and not for one operation. */
     public boolean isActivation() {
@@ -71,7 +73,12 @@ public record Request(
     /** The canonical bytes. */
     public byte[] encode() {
         RecordFields fields = new RecordFields();
-        fields.put(1, caller == null ? WITHOUT_CALLER : passkeys ? WITH_PASSKEYS : WITH_CALLER);
+        boolean hasTwoParts = !quorum.administration().isEmpty();
+        fields.put(
+                1,
+                caller == null
+                        ? WITHOUT_CALLER
+                        : (passkeys ? WITH_PASSKEYS : WITH_CALLER) + (hasTwoParts ? WITH_ADMINISTRATION : 0));
         fields.put(2, id);
         fields.put(3, nonce);
         subject.put(fields);
@@ -93,6 +100,7 @@ public record Request(
         }
         fields.put(26, purpose);
         fields.put(27, caller == null ? null : caller.encode());
+        fields.put(28, hasTwoParts ? groups(quorum.parts().get(1)) : null);
         return CborWriter.encode(fields.dictionary());
     }
 
@@ -105,7 +113,9 @@ public record Request(
     /** What {@link #encode} gave; {@link CborException} if it is something else. */
     public static Request decode(byte[] bytes) {
         RecordFields fields = RecordFields.parse(bytes);
-        long version = fields.number(1);
+        long number = fields.number(1);
+        boolean hasTwoParts = number > WITH_PASSKEYS;
+        long version = number - (hasTwoParts ? WITH_ADMINISTRATION : 0);
         if (version < WITHOUT_CALLER || version > WITH_PASSKEYS) {
             throw new CborException("unsupported format version");
         }
@@ -120,7 +130,9 @@ public record Request(
                 fields.optionalText(26),
                 fields.number(15),
                 fields.bytes(16, Subject.HASH),
-                quorum(17, fields.optionalDictionary(17)),
+                new Quorum(
+                        quorum(17, fields.optionalDictionary(17)).counts(),
+                        hasTwoParts ? quorum(28, fields.optionalDictionary(28)).counts() : new TreeMap<>()),
                 opened,
                 fields.number(19),
                 fields.number(20),

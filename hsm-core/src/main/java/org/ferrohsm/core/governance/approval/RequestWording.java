@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.ferrohsm.core.admin.AuditEvents.Phrase;
 import org.ferrohsm.core.admin.JobOrigin;
+import org.ferrohsm.core.admin.KeyFingerprint;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.governance.people.Approver;
 import org.ferrohsm.core.governance.people.People;
@@ -40,7 +41,7 @@ public final class RequestWording {
     /** The headline as a part of a sentence. */
     public static String action(Request request) {
         if (request.description() != null && !request.description().isEmpty()) {
-            String action = JobOrigin.actionIn(request.description());
+            String action = JobOrigin.actionIn(KeyFingerprint.without(request.description()));
             // The key's hash is for the comparison of a file, and tells people nothing.
             return Objects.equals(request.subject().mechanism(), Ckm.CKM_ML_DSA_EXTERNAL_MU)
                     ? action.replaceFirst(", with tr [0-9a-f]{128}$", "")
@@ -66,7 +67,9 @@ public final class RequestWording {
 
     /** For example {@code two of "release" and one of "officers"}. */
     public static String quorum(Quorum quorum) {
-        return groups(quorum.counts(), " of ");
+        return quorum.parts().stream()
+                .map(part -> groups(part.counts(), " of "))
+                .collect(Collectors.joining(", and also "));
     }
 
     /** For example {@code one more of "release" is needed}; empty unless the request is pending. */
@@ -78,18 +81,29 @@ public final class RequestWording {
         List<Vote> approvals = record.votes().values().stream()
                 .filter(vote -> vote.verdict() == Verdict.APPROVE)
                 .toList();
-        Collection<Set<String>> persons = People.groupsByPerson(approvals.stream()
-                        .flatMap(vote -> people.with(vote.key()).stream())
-                        .toList())
-                .values();
-        SortedMap<String, Integer> open = openSeats(quorum, persons);
-        int seats = open.values().stream().mapToInt(Integer::intValue).sum();
+        List<Approver> voters = approvals.stream()
+                .flatMap(vote -> people.with(vote.key()).stream())
+                .toList();
+        List<String> missing = new ArrayList<>();
+        int seats = 0;
+        for (Quorum part : quorum.parts()) {
+            boolean isOfRules = part.equals(quorum.parts().get(0));
+            Quorum open = new Quorum(openSeats(
+                    part,
+                    People.groupsByPerson(voters.stream()
+                                    .filter(voter -> isOfRules || !voter.hasPasskey())
+                                    .toList())
+                            .values()));
+            if (open.persons() > 0) {
+                missing.add(groups(open.counts(), open.persons() < part.persons() ? " more of " : " of "));
+            }
+            seats += open.persons();
+        }
         // Without the list of approvers, nobody can tell which votes count for which group.
-        if (seats == 0 || (persons.isEmpty() && !approvals.isEmpty())) {
+        if (seats == 0 || (voters.isEmpty() && !approvals.isEmpty())) {
             return quorum(quorum) + " must approve in all";
         }
-        return groups(open, seats < quorum.persons() ? " more of " : " of ")
-                + (seats == 1 ? " is needed" : " are needed");
+        return String.join(", and also ", missing) + (seats == 1 ? " is needed" : " are needed");
     }
 
     /** Who has approved, and what is missing: {@code ann; one more of "release" is needed}. */

@@ -81,7 +81,7 @@ public final class VoteCounter {
     }
 
     private static boolean isAmong(Quorum quorum, Approver approver) {
-        return quorum.counts().keySet().stream().anyMatch(approver.groups()::contains);
+        return quorum.groups().stream().anyMatch(approver.groups()::contains);
     }
 
     /** Whether these votes, each looked at again, are enough in an emergency. */
@@ -92,7 +92,9 @@ public final class VoteCounter {
 
     /** Whether these votes, each looked at again, are enough. */
     public boolean isMet(Request request, Collection<Vote> votes, People people) {
-        return isMet(request.quorum(), request, votes, people);
+        List<Quorum> parts = request.quorum().parts();
+        return isMet(parts.get(0), request, votes, people)
+                && parts.stream().skip(1).allMatch(part -> isMet(part, request, votes, people.withoutPasskeys()));
     }
 
     private boolean isMet(Quorum quorum, Request request, Collection<Vote> votes, People people) {
@@ -145,7 +147,7 @@ public final class VoteCounter {
             return Optional.of("it does not match the kind of key");
         }
         if (assertion != null) {
-            return request.passkeys() && isAmong(request.quorum(), approver)
+            return request.passkeys() && isAmong(request.quorum().parts().get(0), approver)
                     ? assertion.objection(vote, Passkey.decode(vote.key()).orElseThrow(), engines)
                     : Optional.of("the policy requires a key file for this request");
         }

@@ -6,17 +6,21 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.UUID;
 import org.ferrohsm.audit.log.TokenSummary;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.policy.PolicyReader;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.token.HashTree;
+import org.ferrohsm.core.token.KeyRecords;
+import org.ferrohsm.core.token.ListedObject;
 import org.ferrohsm.core.token.ObjectListing;
 import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.TokenDescription;
@@ -139,28 +143,35 @@ public final class Coverage implements TokenStates {
         }
         List<String> parts = new ArrayList<>();
         byte[] state = stateRoot.current(tx, token);
-        for (UUID object : damagedObjects(tx, token, state)) {
-            tx.deleteObject(token, object);
-            parts.add("the object " + object + " was damaged, and has been left out");
+        List<ListedObject> lost = lostObjects(tx, token, state);
+        for (ListedObject object : lost) {
+            UUID id = object.place().id();
+            if (tx.object(token, id).isPresent()) {
+                tx.deleteObject(token, id);
+                parts.add("the object " + id + " was damaged, and has been left out");
+            }
         }
         if (stateRoot.acceptRows(tx, token) || !Arrays.equals(logged.orElse(state), state)) {
             parts.add("the objects were not as recorded");
         }
         book.filter(each -> hasOtherEntries(tx, token, each))
                 .ifPresent(each -> parts.add("the PINs, logins or key records were not as recorded"));
+        // Nothing tells any more whether the policy has protected them, so their names stay reserved.
+        KeyRecords records = new KeyRecords(root, random);
+        lost.forEach(object -> records.put(
+                tx, token, KeyRecords.By.LOST_ROW, KeyRecords.lostRow(object.columns()), AttributeSet.EMPTY));
         return parts;
     }
 
-    /** None if the token has no listing, since only a login could tell then. */
-    private List<UUID> damagedObjects(StoreReader tx, UUID token, byte[] state) {
-        List<UUID> damaged = new ArrayList<>();
+    /** The listed objects whose rows are damaged or gone. None if the token has no listing, since only a login could tell then. */
+    private List<ListedObject> lostObjects(StoreReader tx, UUID token, byte[] state) {
         try {
-            tx.forEachObject(
-                    token,
-                    row -> objects.get(tx, token, state, row.id())
-                            .filter(listed -> listed.isDamagedIn(row))
-                            .ifPresent(listed -> damaged.add(row.id())));
-            return damaged;
+            return objects.find(tx, token, state, Map.of(), 0, Integer.MAX_VALUE).orElseThrow().stream()
+                    .flatMap(place -> objects.get(tx, token, state, place.id()).stream())
+                    .filter(listed -> tx.object(token, listed.place().id())
+                            .map(listed::isDamagedIn)
+                            .orElse(true))
+                    .toList();
         } catch (HashTree.Broken e) {
             return List.of();
         }

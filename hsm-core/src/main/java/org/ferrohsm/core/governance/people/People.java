@@ -7,16 +7,21 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.audit.cbor.CborValue;
 import org.ferrohsm.audit.cbor.CborWriter;
 import org.ferrohsm.audit.cbor.RecordFields;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.governance.policy.ApprovalTerms;
+import org.ferrohsm.core.governance.policy.BreakGlass;
 import org.ferrohsm.core.governance.policy.Quorum;
 import org.ferrohsm.crypto.object.PolicyTags;
 
@@ -119,6 +124,51 @@ public final class People {
     /** Whether there are enough persons for a quorum even where one of them asks and does not count. */
     public boolean canMeet(Quorum quorum) {
         return quorum.isMetBy(groupsByPerson(approvers.values()).values());
+    }
+
+    /** Whether the others can meet the terms of somebody's request, regularly or in an emergency. */
+    public boolean canApprove(ApprovalTerms terms, RequesterId requester) {
+        SortedMap<String, Approver> rest = new TreeMap<>(approvers);
+        rest.values().removeIf(approver -> approver.asks(requester));
+        People others = new People(rest);
+        BreakGlass emergency = terms.breakGlass();
+        return others.canApproveRegularly(terms)
+                || (emergency != null && others.withoutPasskeys().canMeet(emergency.quorum()));
+    }
+
+    /** Whether these people can meet the terms without an emergency. */
+    public boolean canApproveRegularly(ApprovalTerms terms) {
+        List<Quorum> parts = terms.quorum().parts();
+        return (terms.passkeys() ? this : withoutPasskeys()).canMeet(parts.get(0))
+                && parts.stream().skip(1).allMatch(withoutPasskeys()::canMeet);
+    }
+
+    /**
+     * The persons who lose a key, if {@code after} differs from these in nothing else than that, and in new keys for the same persons.
+     * A new key must bring no group and no permission that its person did not have.
+     */
+    public Set<String> onlyLosingKeysIn(People after) {
+        Set<String> losing = all().stream()
+                .filter(old -> after.with(old.key()).isEmpty())
+                .map(Approver::person)
+                .collect(Collectors.toSet());
+        boolean isAll = after.all().stream()
+                .allMatch(key -> with(key.key())
+                        .map(old -> old.name().equals(key.name())
+                                && Arrays.equals(CborWriter.encode(old.encode()), CborWriter.encode(key.encode())))
+                        .orElseGet(() -> losing.contains(key.person()) && hadRolesOf(key)));
+        return isAll ? losing : Set.of();
+    }
+
+    private boolean hadRolesOf(Approver key) {
+        List<Approver> earlier =
+                all().stream().filter(old -> old.person().equals(key.person())).toList();
+        return key.groups().stream()
+                        .allMatch(group ->
+                                earlier.stream().anyMatch(old -> old.groups().contains(group)))
+                && key.allow().stream()
+                        .allMatch(word ->
+                                earlier.stream().anyMatch(old -> old.allow().contains(word)));
     }
 
     /** Those who vote with key files. */

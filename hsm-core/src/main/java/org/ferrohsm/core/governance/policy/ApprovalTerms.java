@@ -44,6 +44,22 @@ public record ApprovalTerms(
                 barsStarter || other.barsStarter);
     }
 
+    /** These terms of a key's rules together with the administration's, whose quorum is counted separately. Passkeys count only for the rules. */
+    ApprovalTerms withAdministration(ApprovalTerms administration) {
+        ApprovalTerms both = and(administration);
+        if (administration.quorum.covers(quorum) || (quorum.covers(administration.quorum) && !passkeys)) {
+            return both;
+        }
+        return new ApprovalTerms(
+                new Quorum(quorum.counts(), administration.quorum.counts()),
+                both.decideWithin,
+                both.useWithin,
+                both.activationUses,
+                both.breakGlass,
+                passkeys,
+                both.barsStarter);
+    }
+
     private static Duration shorter(Duration one, Duration other) {
         return one.compareTo(other) <= 0 ? one : other;
     }

@@ -54,6 +54,19 @@ public sealed interface Decision {
         return this instanceof Allow allow ? new Allow(reason, allow.limits()) : new Deny(reason);
     }
 
+    /** A copy with the approval of the policy's administration, unless it denies. */
+    default Decision withAdministration(ApprovalTerms administration, String why) {
+        if (this instanceof NeedsApproval needs) {
+            return new NeedsApproval(
+                    why + ", and " + needs.reason(),
+                    needs.limits(),
+                    needs.terms().withAdministration(administration));
+        }
+        return this instanceof AsksModules asks
+                ? new AsksModules(asks.questions(), asks.otherwise().withAdministration(administration, why))
+                : and(administration, why);
+    }
+
     /** A copy with the approval of more people, unless it denies. */
     default Decision and(ApprovalTerms more, String why) {
         if (this instanceof NeedsApproval needs) {

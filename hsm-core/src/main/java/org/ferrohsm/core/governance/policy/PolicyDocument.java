@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.attribute.AttributeSet;
+import org.ferrohsm.core.ck.Cko;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,7 +81,7 @@ public record PolicyDocument(
 
     /** The decision for a key that is out of use: the administration must approve as well. */
     public Decision forRecovery(Decision ordinary) {
-        return ordinary.and(administration, "the key is out of use, so the policy's own quorum decides");
+        return ordinary.withAdministration(administration, "the key is out of use, so the policy's own quorum decides");
     }
 
     /** The SHA-256 of each module, with the first rule that names it. */
@@ -124,6 +125,24 @@ public record PolicyDocument(
     /** Whether a rule asks for approval of an operation with a key, whatever a module says. */
     public boolean alwaysAsks(GovernedOperation operation, KeyFacts key) {
         return rules.stream().anyMatch(rule -> rule.covers(operation, key) && rule.approval() != null);
+    }
+
+    /** Whether one account can do an operation with a key, and nobody is asked. */
+    public boolean leavesOpen(GovernedOperation operation, KeyFacts key) {
+        return unknownTags(key).isEmpty() && MatchingRules.of(this, key).leavesOpen(operation);
+    }
+
+    /** Whether approvers decide on each single use of a key, and not on an activation. */
+    public boolean asksEachTime(GovernedOperation operation, KeyFacts key) {
+        return alwaysAsks(operation, key)
+                && approvalFor(operation, key).orElseThrow().activationUses() == null;
+    }
+
+    /** Whether every change of a private or secret key needs the administration's approval, and so does a stored copy. */
+    public boolean administersChangesOf(KeyFacts key) {
+        return administersEverything()
+                && (key.objectClass() == Cko.CKO_PRIVATE_KEY || key.objectClass() == Cko.CKO_SECRET_KEY)
+                && administersUsesOf(key);
     }
 
     /** Whether changing a key's uses or dates needs the administration's approval. */

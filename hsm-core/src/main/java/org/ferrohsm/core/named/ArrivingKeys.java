@@ -1,0 +1,141 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.named;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.core.admin.NamedKeyOperations.Action;
+import org.ferrohsm.core.attribute.AttributeValue;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.fault.Reason;
+import org.ferrohsm.core.governance.ActivePolicy;
+import org.ferrohsm.core.governance.CallBytes;
+import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.KeyWording;
+import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.core.governance.policy.PolicyDocument;
+import org.ferrohsm.core.service.Gate;
+import org.ferrohsm.core.service.ObjectApproval;
+import org.ferrohsm.core.session.Session;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KmipKey;
+import org.ferrohsm.crypto.object.PolicyTags;
+import org.ferrohsm.crypto.object.SharedKey;
+import org.ferrohsm.crypto.primitive.Binding;
+
+/**
+ * Compares the value of each key that comes into a token with its protected keys, whichever way it comes (ADR 108).
+ * A copy must not escape their rules, and under version 2 of the policy the administration decides whether it is stored.
+ */
+final class ArrivingKeys {
+    private ArrivingKeys() {}
+
+    /** For a change by name: keys that are imported, unwrapped, kept or recovered, and those that leave the archive or the trash. */
+    static void admit(Draft draft) {
+        PolicyDocument policy = draft.policy
+                .map(ActivePolicy::policy)
+                .filter(PolicyDocument::protectsNames)
+                .orElse(null);
+        if (policy == null) {
+            return;
+        }
+        for (HsmObject key : draft.change.arriving()) {
+            originals(draft.named.guard(), draft.session, policy, key)
+                    .filter(original -> !draft.change.deletes(original))
+                    .forEach(original -> {
+                        if (draft.recovers) {
+                            requireSameRules(draft, policy, key, original);
+                        }
+                        if (policy.administersChangesOf(GovernedAction.facts(original))) {
+                            NameAdmission.requireAdministration(
+                                    draft, "the token has this key already, and the policy protects it, so a copy");
+                        }
+                        draft.remarks.add(KeyWording.quoted(key) + " is a copy of " + KeyWording.version(original)
+                                + otherFlags(key, original));
+                    });
+        }
+        for (Step step : draft.steps(Action.RECALL, Action.RESTORE)) {
+            HsmObject key = step.object().seenAs(draft.change.after(step.object()));
+            originals(draft.named.guard(), draft.session, policy, key)
+                    .forEach(original -> requireSameRules(draft, policy, key, original));
+        }
+    }
+
+    private static void requireSameRules(Draft draft, PolicyDocument policy, HsmObject copy, HsmObject original) {
+        if (!PolicyTags.of(copy.attributes()).containsAll(PolicyTags.of(original.attributes()))
+                || policy.ruleEscapedBy(GovernedAction.facts(copy), GovernedAction.facts(original))
+                        .isPresent()) {
+            throw draft.refuse(
+                    AuditAction.OBJECT_CREATE,
+                    copy,
+                    Reason.POLICY_DENIED.because(KeyWording.quoted(copy) + " is a copy of "
+                            + KeyWording.version(original) + ", and would escape its rules: use that key"));
+        }
+    }
+
+    /** For the objects that one PKCS#11 call stores. */
+    static Optional<ObjectApproval> approval(
+            NameGuard guard, Session session, AuditAction action, List<HsmObject> objects) {
+        PolicyDocument policy = guard.policy(session.access().token())
+                .filter(PolicyDocument::takesOnlyCleanKeys)
+                .orElse(null);
+        if (policy == null) {
+            return Optional.empty();
+        }
+        List<String> clauses = new ArrayList<>();
+        Binding copies = Binding.of("ferrohsm stored copies");
+        for (HsmObject copy : objects) {
+            originals(guard, session, policy, copy)
+                    .filter(original -> policy.administersChangesOf(GovernedAction.facts(original)))
+                    .findFirst()
+                    .ifPresent(original -> {
+                        clauses.add("a copy of " + KeyWording.version(original) + " as " + KeyWording.quoted(copy)
+                                + otherFlags(copy, original));
+                        // The copy has another id in each attempt.
+                        Template.Builder attributes = Template.builder();
+                        copy.attributes().without(Cka.CKA_UNIQUE_ID).asMap().forEach(attributes::put);
+                        copies.with(CallBytes.key(original)).with(CallBytes.template(attributes.build()));
+                    });
+        }
+        return clauses.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ObjectApproval(
+                        guard.governance(),
+                        GovernedAction.onToken(
+                                session.access().token(),
+                                Gate.requester(session),
+                                action,
+                                GovernedOperation.ATTRIBUTES,
+                                "store " + String.join(", and ", clauses)),
+                        CallBytes.digest(copies.bytes())));
+    }
+
+    /** The flags in which a copy differs from its original, in words. */
+    private static String otherFlags(HsmObject copy, HsmObject original) {
+        List<AttributeValue> flags = List.of(AttributeValue.of(true), AttributeValue.of(false));
+        List<String> changes = original.attributes().asMap().entrySet().stream()
+                .filter(each -> flags.contains(each.getValue())
+                        && !each.getValue().equals(copy.attributes().get(each.getKey())))
+                .map(each -> Cka.name(each.getKey()) + " " + !each.getValue().asBoolean())
+                .toList();
+        return changes.isEmpty() ? "" : ", with " + String.join(", ", changes);
+    }
+
+    /**
+     * The protected keys with a key's value. A held secret may be a password, and a refusal would confirm a guess at it.
+     * A shared key has the public key of the one that was split, which the administration has approved.
+     */
+    static Stream<HsmObject> originals(NameGuard guard, Session session, PolicyDocument policy, HsmObject key) {
+        if (!key.holdsSecret() || KmipKey.is(key.attributes()) || SharedKey.is(key.attributes())) {
+            return Stream.empty();
+        }
+        return new OutdatedCopies(guard.records(), guard.index())
+                .storedCopies(session.access(), key).stream()
+                        .filter(other ->
+                                !KmipKey.is(other.attributes()) && policy.protects(GovernedAction.facts(other)));
+    }
+}
