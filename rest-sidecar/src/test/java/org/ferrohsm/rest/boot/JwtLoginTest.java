@@ -306,7 +306,9 @@ class JwtLoginTest {
         assertEquals(
                 "from acme/app" + action,
                 description("BBBB", Map.of("repository", "acme/app", "sha", "main): x", "run_id", "1\n")));
-        assertEquals("", description("CCCC", Map.of("repository", "acme/app (checked)", "run_id", "812")));
+        assertEquals(
+                "sign once with the key \"release\"",
+                description("CCCC", Map.of("repository", "acme/app (checked)", "run_id", "812")));
     }
 
     private String description(String data, Map<String, Object> more) throws Exception {
