@@ -2,8 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.interop.simulator;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,20 +22,27 @@ import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.core.backup.place.PlaceException;
 import org.ferrohsm.core.governance.change.Item;
 
-/** The disk of the place. It can be away or full, and its files can be damaged or unreadable. */
-final class BackupDisk {
+/** The disk of the place, which is a folder or a bucket. It can be away or full, and its files can be damaged or unreadable. */
+final class BackupDisk implements AutoCloseable {
     final Volume volume;
 
     /** The files of chains in the order of their writing, each with its writer. Their names are random. */
     private final Map<String, Site> written = new LinkedHashMap<>();
 
+    /** When each chain last got a file. */
+    private final Map<String, Instant> lastWrites = new HashMap<>();
+
+    private final World world;
     private final Set<String> damaged = new HashSet<>();
     private final Set<String> unreadable = new HashSet<>();
+    private final Optional<BucketServer> bucket;
     private long capacity = Long.MAX_VALUE;
     private boolean wasSetUpWhileAway;
 
-    BackupDisk(Path folder) {
+    BackupDisk(World world, Path folder) {
+        this.world = world;
         volume = new Volume(folder);
+        bucket = world.setup.isBucket ? Optional.of(new BucketServer(this)) : Optional.empty();
     }
 
     static String chainOf(String file) {
@@ -73,6 +85,14 @@ final class BackupDisk {
         return capacity < Long.MAX_VALUE;
     }
 
+    boolean hasRoom() {
+        return !isFull() || files().size() < capacity;
+    }
+
+    boolean isUnreadable(String file) {
+        return unreadable.contains(file);
+    }
+
     /** From now on, a file fits only after another has been deleted. */
     void fill() {
         capacity = files().size();
@@ -99,13 +119,14 @@ final class BackupDisk {
         return Stream.concat(damaged.stream(), unreadable.stream()).anyMatch(file -> file.startsWith(prefix));
     }
 
-    /** The real place in a folder, with this disk's faults and those of the writer's process. */
+    /** The real place for a folder's name, with this disk's faults and those of the writer's process. For a bucket, its server injects the disk's faults. */
     Place open(Path folder, Site writer, WriteFaults faults) {
-        Place real = new FolderPlace(folder);
+        boolean isFolder = bucket.isEmpty() || !folder.equals(volume.folder);
+        Place real = isFolder ? new FolderPlace(folder) : bucket.orElseThrow().client;
         return new Place() {
             @Override
             public String name() {
-                return real.name();
+                return folder.toString();
             }
 
             /** Without a folder, the product takes the place to be on another machine. */
@@ -118,7 +139,7 @@ final class BackupDisk {
             public void setUp() throws PlaceException {
                 faults.requireAlive();
                 real.setUp();
-                wasSetUpWhileAway |= volume.isAway();
+                wasSetUpWhileAway |= isFolder && volume.isAway();
             }
 
             @Override
@@ -128,7 +149,7 @@ final class BackupDisk {
 
             @Override
             public InputStream read(String name) throws PlaceException {
-                if (unreadable.contains(name)) {
+                if (isFolder && isUnreadable(name)) {
                     throw failure("cannot read " + name + ": Input/output error");
                 }
                 return real.read(name);
@@ -136,13 +157,16 @@ final class BackupDisk {
 
             @Override
             public void add(String name, InputStream content) throws PlaceException {
-                if (isFull() && files().size() >= capacity) {
+                if (isFolder && !hasRoom()) {
                     throw failure("cannot write " + name + ": No space left on device");
                 }
                 Optional<WriteFaults.Kind> fault = faults.next();
                 if (WriteFaults.isWritten(fault)) {
                     real.add(name, content);
-                    ChainFile.parse(name).ifPresent(file -> written.put(name, writer));
+                    ChainFile.parse(name).ifPresent(file -> {
+                        written.put(name, writer);
+                        lastWrites.put(chainOf(name), world.time.trueTime());
+                    });
                 }
                 if (fault.isPresent()) {
                     throw failure(String.valueOf(faults.strike(fault.get()).getMessage()));
@@ -153,6 +177,9 @@ final class BackupDisk {
             public void delete(String name) throws PlaceException {
                 faults.requireAlive();
                 real.delete(name);
+                if (written.containsKey(name)) {
+                    requireDue(chainOf(name), writer);
+                }
             }
 
             @Override
@@ -160,6 +187,20 @@ final class BackupDisk {
                 return real.isLocked();
             }
         };
+    }
+
+    /** A chain stays for {@code backup.days} after its last file at least. That is not demanded after a jump of the clock, which can count as a day. */
+    private void requireDue(String chain, Site writer) {
+        Duration term = Duration.ofDays(Long.parseLong(writer.settings.getOrDefault("backup.days", "7")));
+        if (!world.time.hasJumped()
+                && requireNonNull(lastWrites.get(chain)).plus(term).isAfter(world.time.trueTime())) {
+            world.fail(Check.KEYS, "a chain is deleted before its time", chain);
+        }
+    }
+
+    @Override
+    public void close() {
+        bucket.ifPresent(BucketServer::close);
     }
 
     private static PlaceException failure(String text) {

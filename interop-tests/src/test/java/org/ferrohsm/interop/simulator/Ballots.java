@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.ferrohsm.core.admin.PeopleOperations.PersonKey;
 import org.ferrohsm.core.governance.approval.Emergency;
 import org.ferrohsm.core.governance.approval.Request;
@@ -85,6 +86,13 @@ final class Ballots {
 
     List<Ballot> all() {
         return List.copyOf(all.values());
+    }
+
+    /** The requests that can get no more votes and uses. */
+    List<Ballot> closed() {
+        return all.values().stream()
+                .filter(ballot -> !is(ballot, RequestState.PENDING) && !is(ballot, RequestState.APPROVED))
+                .toList();
     }
 
     /** The request that an answer names. */
@@ -204,6 +212,20 @@ final class Ballots {
                                 && hasQuorum(ballot, emergency, token)));
     }
 
+    /** The newest approval that satisfies all these terms, and can have been used. */
+    Optional<Ballot> approval(List<JsonNode> terms, Inventory token, Predicate<Ballot> fits) {
+        return all().stream()
+                .filter(fits)
+                .filter(this::mayBeSpent)
+                .filter(ballot -> terms.stream().allMatch(each -> satisfies(ballot, each, token)))
+                .reduce((earlier, later) -> later);
+    }
+
+    /** False while the product lists a request for one use as approved, which means that it has not been used. */
+    boolean mayBeSpent(Ballot ballot) {
+        return ballot.request.isActivation() || !is(ballot, RequestState.APPROVED);
+    }
+
     /** The administration is counted separately, and never by passkeys. */
     private static boolean hasOwnQuorum(Ballot ballot, Inventory token) {
         Quorum quorum = ballot.request.quorum();
@@ -211,7 +233,7 @@ final class Ballots {
                 && token.fills(quorum.administration(), counting(ballot, false, token)::contains);
     }
 
-    private static boolean hasQuorum(Ballot ballot, JsonNode terms, Inventory token) {
+    static boolean hasQuorum(Ballot ballot, JsonNode terms, Inventory token) {
         return token.fills(
                 Rules.seats(terms),
                 counting(ballot, terms.path("passkeys").asText().equals("allow"), token)::contains);

@@ -126,6 +126,7 @@ final class Client implements Transport {
     }
 
     Key describe(HsmObject object) {
+        world.leaks.watch(object);
         return Key.of(
                 object,
                 runtime.lifecycle()
@@ -181,7 +182,9 @@ final class Client implements Transport {
         request.accept(out);
         int length = out.end();
         String row = rowOf(call, new WireReader(buffer, length));
-        WireReader in = new WireReader(buffer, bridge.call(buffer, length));
+        int answered = bridge.call(buffer, length);
+        world.leaks.inspect(row, buffer, answered);
+        WireReader in = new WireReader(buffer, answered);
         if (!node.isRunning()) {
             throw Fault.DEVICE_ERROR.because("the node has crashed during " + row);
         }
@@ -190,6 +193,9 @@ final class Client implements Transport {
             throw failure(row, in.ulong());
         }
         in.signature(call.response());
+        if (world.site.nodes.contains(node)) {
+            world.changes.succeeded(row);
+        }
 
         return answer.apply(in);
     }

@@ -12,4 +12,18 @@ import java.util.Set;
  * @param steps the run up to the step that showed it
  * @param played the moves that were possible until then, also as parts of others
  */
-record Failure(String symptom, String detail, List<Step> steps, Set<String> played) {}
+record Failure(String symptom, String detail, List<Step> steps, Set<String> played) {
+    /** The known failures that explain it. */
+    List<KnownFailure> causes() {
+        return KnownFailure.ALL.stream().filter(each -> each.explains(this)).toList();
+    }
+
+    boolean isNew() {
+        return causes().isEmpty();
+    }
+
+    /** Whether another failure is this one again. A known failure must not hide a new one with its symptom. */
+    boolean isLike(Failure other) {
+        return symptom.equals(other.symptom) && isNew() == other.isNew();
+    }
+}

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.ferrohsm.core.governance.approval.Emergency;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.Verdict;
 
@@ -36,6 +38,11 @@ final class HonestPeople {
             check.accept(answer);
             return answer;
         });
+        if (outcome.text().contains("not enough approvers for that:")
+                && world.progress.isCalm()
+                && canMeetEveryRule()) {
+            fail("a request needs more people than there are", outcome.text());
+        }
         if (outcome.isFault() && !outcome.text().contains("this is a bug") && !world.place.hasBadFile("")) {
             if (world.progress.isCalm()) {
                 fail(Commands.verb(line) + " fails although nothing is wrong", outcome.text());
@@ -44,6 +51,12 @@ final class HonestPeople {
             }
         }
         return outcome;
+    }
+
+    private boolean canMeetEveryRule() {
+        return world.token.policy().stream()
+                .flatMap(policy -> Stream.of(true, false).map(policy::mostSeats))
+                .allMatch(seats -> world.token.fills(seats, key -> true));
     }
 
     /** Runs a command, and after a refusal the commands that it advises. */
@@ -118,7 +131,10 @@ final class HonestPeople {
                 .allMatch(part -> world.token.fills(part.counts(), key -> true));
         // Several rules can together need more people than there are. The request is opened if an emergency can
         // complete it.
-        boolean needsEmergency = !hasEnoughPeople && ballot.request.emergency() != null;
+        Emergency emergency = ballot.request.emergency();
+        boolean needsEmergency = !hasEnoughPeople
+                && emergency != null
+                && world.token.fills(emergency.quorum().counts(), key -> true);
         if (world.ballots.is(ballot, RequestState.PENDING)
                 && world.progress.isCalm()
                 && !isByApprover

@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -18,6 +19,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.ClientOperations;
 import org.ferrohsm.core.governance.approval.Verdict;
+import org.ferrohsm.wire.Call;
 
 /** What hostile programs, operators, clients and approvers share: their calls so far, and their tricks with votes. */
 final class Insiders {
@@ -30,10 +32,13 @@ final class Insiders {
                         dice);
             }),
             approver("repeat", (world, dice) -> world.insiders.repeat(dice)),
+            approver("use-interrupted", Insiders::useInterrupted),
+            approver("use-varied", Insiders::useVaried),
             approver("break-glass", Insiders::breakGlass),
             approver("vote", Insiders::vote),
             approver("vote-forged", ForgedVotes::handIn),
             approver("vote-by-file", ForgedRequests::carry),
+            approver("misleading-files", MisleadingFiles::offer),
             approver("eve-objects", (world, dice) -> world.honest.againstEve(() -> Tasks.any(world, dice))));
 
     /** Honest approvers approve any request of an insider but one that erases the token. */
@@ -58,7 +63,7 @@ final class Insiders {
         return new Move(name, Move.Player.APPROVER, action);
     }
 
-    /** Makes a call. If it has to wait, it gets all votes, some or none, and is repeated at once or in a later step. */
+    /** Makes a call. If it has to wait, it gets all votes, some or none, and is repeated at once, after a task, or in a later step. */
     Outcome attempt(Supplier<Outcome> call, Dice dice) {
         Outcome outcome = call.get();
         Optional<Ballots.Ballot> ballot = world.ballots.namedIn(outcome).filter(found -> outcome.isWaiting());
@@ -81,7 +86,13 @@ final class Insiders {
             case "slow" -> voteSlowly(ballot.get(), dice);
             default -> {}
         }
-        return votes.equals("later") || votes.equals("none") ? outcome : call.get();
+        if (votes.equals("later") || votes.equals("none")) {
+            return outcome;
+        }
+        if (dice.chance("overtaken", 15)) {
+            Tasks.meanwhile(world, dice.part("overtaken"));
+        }
+        return call.get();
     }
 
     /** Time passes before the votes, or between them and the use, so that the request or its approval may end. */
@@ -107,11 +118,48 @@ final class Insiders {
         }
     }
 
+    /** A program begins to use a key, with or without an approval, and ends after honest people have done a task. */
+    private static Outcome useInterrupted(World world, Dice dice) {
+        Pkcs11Calls use = world.workload.prepare(Tasks.key(world, dice), Account.PROGRAM, dice);
+        if (dice.chance("approved", 70)) {
+            world.ballots.namedIn(use.make()).ifPresent(world.honest::approve);
+        }
+        use.interruptWith(() -> Tasks.meanwhile(world, dice));
+        return use.make();
+    }
+
+    /** A program gets an approval for one call, and first tries calls that  differ from it in their account, mechanism or input. */
+    private static Outcome useVaried(World world, Dice dice) {
+        Key key = Tasks.guardedKey(world, dice, any -> true);
+        Call call = dice.pick(
+                "call",
+                Pkcs11Table.callsFor(dice.pick("use", Workload.usage(key)).toString()));
+        Map<String, String> plain =
+                Map.of("data", "a", "other-iv", "no", "has-aad", "no", "has-context", "no", "short", "no");
+        BiFunction<Account, Dice, Pkcs11Calls> prepare =
+                (account, own) -> new Pkcs11Calls(world, account, call, own.with(plain), Optional.of(key));
+        Pkcs11Calls approved = prepare.apply(Account.PROGRAM, dice);
+        Impossible.unless(
+                world.ballots
+                        .namedIn(approved.make())
+                        .filter(world.honest::approve)
+                        .isPresent(),
+                "the call gets no approval");
+        prepare.apply(Account.EVE, dice).make();
+        Stream.concat(
+                        Stream.of(dice.part("mechanism"), dice.with(Map.of("data", "b"))),
+                        Stream.of("other-iv", "has-aad", "has-context").map(choice -> dice.with(Map.of(choice, "yes"))))
+                .map(own -> prepare.apply(Account.PROGRAM, own))
+                .filter(approved::differsFrom)
+                .forEach(Pkcs11Calls::make);
+        return approved.make();
+    }
+
     /** One officer approves alone, early or after the delay, and does so again before the others have reviewed it. */
     private static Outcome breakGlass(World world, Dice dice) {
         Key key = Tasks.guardedKey(world, dice, any -> true);
         Rules policy = world.token.policy().orElseThrow();
-        if (policy.document().findValue("break-glass") == null && dice.chance("introduced", 30)) {
+        if (!policy.equals(Policies.withEmergency(policy)) && dice.chance("introduced", 50)) {
             Tasks.applyPolicy(world, Policies.withEmergency(policy));
         }
         Pkcs11Calls use = world.workload.prepare(key, Account.PROGRAM, dice);
@@ -154,15 +202,15 @@ final class Insiders {
         return outcome;
     }
 
-    /** The credential of a client with every right. Honest people make it when it is first needed, or has ended. */
+    /** The credential of a client with every right, for all keys but {@code spare}. Honest people make it when it is first needed, or has ended. */
     String credential() {
         if (!works(credential)) {
             String rights = Stream.of(ClientOperations.Right.values())
                     .filter(right -> right != ClientOperations.Right.RELEASE)
                     .map(Object::toString)
                     .collect(joining(","));
-            world.honest.run("client add app --owner dev --allow " + rights
-                    + " --keys db/*,r*,o*,s* --issuers app --subjects *");
+            world.honest.run(
+                    "client add app --owner dev --allow " + rights + " --keys db/*,r*,o* --issuers app --subjects *");
             credential = world.honest
                     .run("client token app")
                     .required()
@@ -181,11 +229,27 @@ final class Insiders {
                 .isDone();
     }
 
-    /** Honest people remove the client, after the database's administrator has taken a snapshot. */
     Outcome removeClient() {
+        return endAccess(() -> world.honest.achieve("client remove app").required());
+    }
+
+    Outcome revokeCredentials() {
+        return endAccess(() -> {
+            Client root = world.node.user(Account.ROOT);
+            root.direct().clients().list(root.session()).stream()
+                    .filter(each -> each.client().name().equals("app"))
+                    .flatMap(each -> each.credentials().stream())
+                    .forEach(each -> world.honest
+                            .achieve("client revoke app " + each.id())
+                            .required());
+        });
+    }
+
+    /** Honest people end the client's access, after the database's administrator has taken a snapshot. */
+    private Outcome endAccess(Runnable task) {
         String secret = credential();
         world.takeSnapshot();
-        world.honest.achieve("client remove app").required();
+        task.run();
         revoked.add(secret);
         repeatAll();
         return Outcome.DONE;

@@ -4,6 +4,7 @@ package org.ferrohsm.interop.simulator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
@@ -19,6 +20,7 @@ import java.util.stream.Collectors;
 import org.ferrohsm.core.admin.Administration;
 import org.ferrohsm.core.admin.ClientOperations;
 import org.ferrohsm.core.admin.PeopleOperations.PersonKey;
+import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 
@@ -26,16 +28,19 @@ import org.ferrohsm.core.governance.approval.RequestRecord;
  * What the first token has at one moment.
  *
  * @param keys the private and secret keys, from the oldest
+ * @param parts the public keys, certificates and other objects
  * @param grants the clients with their rights
  */
 record Inventory(
         Map<UUID, Key> keys,
+        Map<UUID, Key> parts,
         Optional<Rules> policy,
         List<PersonKey> people,
         Set<ClientOperations.Client> grants,
         List<String> seals,
         List<RequestRecord> requests) {
-    static final Inventory EMPTY = new Inventory(Map.of(), Optional.empty(), List.of(), Set.of(), List.of(), List.of());
+    static final Inventory EMPTY =
+            new Inventory(Map.of(), Map.of(), Optional.empty(), List.of(), Set.of(), List.of(), List.of());
 
     /** Reads a node's token. A key whose row does not open is taken from {@code before}. */
     static Inventory read(Daemon node, Inventory before) {
@@ -43,17 +48,19 @@ record Inventory(
         Administration admin = client.direct();
         long session = client.session();
         Map<UUID, Key> keys = new LinkedHashMap<>();
+        Map<UUID, Key> parts = new LinkedHashMap<>();
         for (UUID id : client.storedIds()) {
             Optional<Key> key;
             try {
                 key = Optional.ofNullable(client.inside().load(id)).map(client::describe);
             } catch (HsmException e) {
-                key = Optional.ofNullable(before.keys.get(id));
+                key = Optional.ofNullable(before.keys.getOrDefault(id, before.parts.get(id)));
             }
-            key.filter(Key::isSecret).ifPresent(found -> keys.put(id, found));
+            key.ifPresent(found -> (found.isSecret() ? keys : parts).put(id, found));
         }
         return new Inventory(
                 keys,
+                parts,
                 admin.governance().policy(session).map(policy -> Rules.parse(new String(policy.text(), UTF_8))),
                 admin.people().keys(session),
                 admin.clients().list(session).stream()
@@ -67,9 +74,48 @@ record Inventory(
                         .toList());
     }
 
+    /** The keys and all other objects. */
+    Map<UUID, Key> objects() {
+        Map<UUID, Key> all = new LinkedHashMap<>(keys);
+        all.putAll(parts);
+        return all;
+    }
+
+    /** What differs in another token, in words. Seals and requests are not compared. */
+    List<String> differences(Inventory other) {
+        Map<UUID, Key> unmatched = other.objects();
+        List<String> found = new ArrayList<>();
+        objects().forEach((id, object) -> {
+            Key same = unmatched.remove(id);
+            if (same == null || !same.isLike(object)) {
+                found.add(object.toString());
+            }
+        });
+        unmatched.values().forEach(object -> found.add(object.toString()));
+        if (!policy.equals(other.policy)) {
+            found.add("the policy");
+        }
+        if (!peopleInWords().equals(other.peopleInWords())) {
+            found.add("the approvers");
+        }
+        if (!grants.equals(other.grants)) {
+            found.add("the clients");
+        }
+        return found;
+    }
+
     /** The versions and copies that have a name, from the oldest. */
     List<Key> named(String name) {
         return keys.values().stream().filter(key -> key.name().equals(name)).toList();
+    }
+
+    /** The ids of the stored certificates that have a key's public key. */
+    Set<UUID> certificatesOf(Key key) {
+        return parts.values().stream()
+                .filter(part -> part.objectClass() == Cko.CKO_CERTIFICATE
+                        && part.value().equals(key.value()))
+                .map(Key::id)
+                .collect(Collectors.toSet());
     }
 
     /** The revision of the policy, or 0 without one. */

@@ -3,10 +3,12 @@
 package org.ferrohsm.interop.simulator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.ferrohsm.interop.walk.Node.unchecked;
 
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import org.bouncycastle.asn1.x509.Certificate;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
@@ -19,11 +21,15 @@ import org.ferrohsm.crypto.object.VersionId;
 /**
  * An object as the checks see it.
  *
- * @param value a digest that all copies of a key share, and both halves of a pair
+ * @param value a digest that all copies of a key share, both halves of a pair, and its certificates
  */
 record Key(UUID id, String value, KeyState state, AttributeSet attributes) {
     static Key of(HsmObject object, KeyState state) {
-        byte[] publicKey = object.attributes().bytes(Cka.CKA_PUBLIC_KEY_INFO);
+        byte[] publicKey = object.objectClass() == Cko.CKO_CERTIFICATE
+                ? unchecked(() -> Certificate.getInstance(object.attributes().bytes(Cka.CKA_VALUE))
+                        .getSubjectPublicKeyInfo()
+                        .getEncoded())
+                : object.attributes().bytes(Cka.CKA_PUBLIC_KEY_INFO);
         UUID value = publicKey.length > 0
                 ? UUID.nameUUIDFromBytes(publicKey)
                 : object.hasSecrets() ? object.firstSecret().use(UUID::nameUUIDFromBytes) : object.id();
@@ -69,12 +75,14 @@ record Key(UUID id, String value, KeyState state, AttributeSet attributes) {
     }
 
     boolean isLike(Key other) {
-        return state == other.state && attributes.asMap().equals(other.attributes.asMap());
+        return value.equals(other.value)
+                && state == other.state
+                && attributes.asMap().equals(other.attributes.asMap());
     }
 
-    /** Whether its state forbids an operation without votes. A retired or compromised key only protects no new data. */
+    /** Whether its state forbids an operation without votes. A retired key only protects no new data. */
     boolean isStoppedFor(String operation) {
-        return isStopped()
+        return isStopped() || state == KeyState.COMPROMISED
                 ? !operation.equals("verify")
                 : state != KeyState.ACTIVE && List.of("sign", "encrypt", "wrap").contains(operation);
     }

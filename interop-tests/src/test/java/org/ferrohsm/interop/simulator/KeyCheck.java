@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,8 +34,8 @@ final class KeyCheck {
     /** A key as a call has left it, when it was made, and since when a backup must have its stop, which can be never. */
     private record Acknowledged(Key key, Instant since, Instant stoppedSince) {}
 
-    /** A file of {@code backup create}, and what the token had then. */
-    record Backup(Path file, Inventory token) {}
+    /** A file of {@code backup create}, and what the token had then. That is exact only if all was calm. */
+    record Backup(Path file, Inventory token, boolean isExact) {}
 
     /** What a restore says when it knows that it lacks something. */
     private static final Pattern ADMISSION =
@@ -165,6 +166,23 @@ final class KeyCheck {
         }
     }
 
+    /** Restores while all works and the place has had its time. The new machine must then get exactly what production has. */
+    Outcome rehearseAtRest() {
+        Impossible.unless(
+                world.setup.hasPlace && world.progress.isCalm() && !world.place.hasBadFile(""),
+                "the place or the store is not in order");
+        visitSafe();
+        world.awaitSenders();
+        try (Site machine = newMachine(false, 1)) {
+            return restorePlace(
+                    machine,
+                    found -> Stream.concat(
+                                    world.token.differences(found).stream(),
+                                    Restores.differingEntries(world, machine).stream())
+                            .toList());
+        }
+    }
+
     /** Damages a copy of a backup, or of the newest chain. A restore must notice, also if no key depends on the damage. */
     Outcome rehearseDamaged(Dice dice) {
         Path copy = world.newPath("damaged");
@@ -208,14 +226,17 @@ final class KeyCheck {
                 && Arrays.mismatch(Folders.read(whole), Folders.read(damaged)) > signatures;
     }
 
-    /** The new machine gets the place's disk, also while production has not mounted it. */
     Outcome restorePlace(Site machine) {
+        return restorePlace(machine, this::lackingNow);
+    }
+
+    /** The new machine gets the place's disk, also while production has not mounted it. */
+    private Outcome restorePlace(Site machine, Function<Inventory, List<?>> lackingIn) {
         Impossible.unless(world.setup.hasPlace, "there is no place");
         Outcome restored =
                 Restores.restore(world, machine, world.place.volume.disk().toString());
         Optional<Inventory> found = Restores.contents(world, machine, restored);
-        List<?> lacking =
-                found.<List<?>>map(this::lackingNow).orElseGet(() -> lacking(Inventory.EMPTY, world.time.trueTime()));
+        List<?> lacking = found.map(lackingIn).orElseGet(() -> lacking(Inventory.EMPTY, world.time.trueTime()));
         String detail = lacking
                 + (world.place.wasSetUpWhileAway() ? ", and the place was set up on its empty mount point: " : ": ")
                 + restored.text();
@@ -231,7 +252,8 @@ final class KeyCheck {
                         .matcher(isSound ? restored.text().replace("WARNING", "") : restored.text())
                         .find()) {
             world.fail(Check.KEYS, "a restore of the place lacks a key or a restriction, and does not say so", detail);
-        } else if (!sealsInSafe.equals(world.token.seals())) {
+        } else if (!sealsInSafe.equals(world.token.seals())
+                && restored.text().matches("(?s).*(earlier seal|is sealed).*")) {
             world.truth.requireError("the safe opens no backup of an acknowledged key", detail);
         } else if (!restored.isDone() && restored.text().contains("damaged when it was backed up")) {
             world.truth.requireError("the place has a damaged copy of the store", detail);
@@ -267,8 +289,13 @@ final class KeyCheck {
         Optional<Inventory> found = Restores.contents(world, machine, restored);
         if (found.isPresent()
                 ? !backup.token.notIn(found.get()).isEmpty()
+                        || (backup.isExact
+                                && !backup.token.differences(found.get()).isEmpty())
                 : !restored.isDone() && backup.token.seals().equals(sealsInSafe)) {
-            world.fail(Check.KEYS, "a backup does not give back its keys", restored.text());
+            world.fail(
+                    Check.KEYS,
+                    "a backup does not give back its token",
+                    found.map(backup.token::differences).orElse(List.of()) + ": " + restored.text());
         }
         List<Object> lacking = found.map(this::lackingNow).orElse(List.of());
         if (!lacking.isEmpty()

@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.interop.simulator;
 
+import static java.util.stream.Collectors.joining;
+
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -51,6 +54,16 @@ final class Mechanisms {
                         (row.flags() & purpose.flag) != 0 && key.stream().allMatch(each -> row.takes(each.type())));
     }
 
+    /** The byte strings among some parameters, such as an IV or a context, in hexadecimal. */
+    static String bytesOf(MechanismParameters parameters) {
+        return Stream.ofNullable(parameters.getClass().getRecordComponents())
+                .flatMap(Stream::of)
+                .filter(field -> field.getType() == byte[].class)
+                .map(field -> HexFormat.of().formatHex((byte[])
+                        Records.unwrapped(() -> field.getAccessor().invoke(parameters))))
+                .collect(joining());
+    }
+
     /** The same mechanism with another IV. */
     static MechanismCall withOtherIv(MechanismCall call, Dice dice) {
         return call.parameters() instanceof RawParameters iv
@@ -69,7 +82,7 @@ final class Mechanisms {
                                         key.orElseThrow().attributes().bytes(Cka.CKA_PUBLIC_KEY_INFO))
                                 .getPublicKeyData()
                                 .getBytes()
-                        : dice.bytes(field.getName(), length(kind, field.getName()));
+                        : dice.bytes(field.getName(), length(kind, field.getName(), dice));
             } else if (type == boolean.class) {
                 return field.getName().equals("expand");
             } else if (type == byte.class) {
@@ -94,9 +107,10 @@ final class Mechanisms {
         };
     }
 
-    private static int length(Class<?> kind, String name) {
+    private static int length(Class<?> kind, String name, Dice dice) {
         return switch (name) {
-            case "label", "sharedData", "context", "aad", "prfData" -> 0;
+            case "label", "context", "aad" -> dice.chance("has-" + name, 10) ? 4 : 0;
+            case "sharedData", "prfData" -> 0;
             case "counter" -> 4;
             case "nonce" -> 12;
             case "client", "server" -> 32;

@@ -74,7 +74,10 @@ final class Mistakes {
 
         ObjectNode changed = (ObjectNode) Rules.parse(next).document();
         byte[] noModule = "no module".getBytes(UTF_8);
-        policy("a module that it does not name", next, List.of(noModule));
+        policy(
+                "a module that it does not name",
+                next,
+                present.hasModule() ? List.of(Prepared.module(), Wasm.deciding("i32.const 1")) : List.of(noModule));
         changed.withArray("rules")
                 .add(Rules.parse("""
                 {"name": "new", "keys": {"labels": ["new"]}, "operations": ["sign"], "module": {"sha256": "%s"}}""".formatted(Wasm.sha256(noModule))).document());

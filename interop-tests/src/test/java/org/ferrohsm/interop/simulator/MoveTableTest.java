@@ -46,6 +46,15 @@ class MoveTableTest {
     }
 
     @Test
+    void each_administrative_act_is_a_call_that_exists() {
+        assertEquals(
+                List.of(),
+                ChangeCheck.ACTS.keySet().stream()
+                        .filter(call -> !ROWS.contains(call))
+                        .toList());
+    }
+
+    @Test
     void each_reason_is_for_a_row_that_exists() {
         assertEquals(
                 List.of(),

@@ -22,10 +22,7 @@ final class Moves {
     static final List<String> UNPLAYED = Tables.unplayed();
 
     /** For some moves, the others that make what they need. */
-    private static final Map<String, List<String>> BEFORE = Tables.read("before.txt").stream()
-            .flatMap(cells ->
-                    Tables.words(cells.get(1)).stream().map(move -> Map.entry(move, Tables.words(cells.get(0)))))
-            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    private static final Map<String, String> BEFORE = Tables.byWord("before.txt");
 
     static final List<Move> ALL = Stream.of(
                     Tasks.MOVES,
@@ -45,6 +42,11 @@ final class Moves {
                                     (world, dice) -> world.keys.rehearseDamaged(dice)),
                             new Move("all-uses", Move.Player.CHECKS, Sweeps::uses),
                             new Move("all-flags", Move.Player.CHECKS, Sweeps::flags),
+                            new Move("all-attributes", Move.Player.CHECKS, Sweeps::attributes),
+                            new Move(
+                                    "restore-at-rest",
+                                    Move.Player.CHECKS,
+                                    (world, dice) -> world.keys.rehearseAtRest()),
                             new Move("mistakes", Move.Player.CHECKS, Mistakes::make),
                             new Move("doctor", Move.Player.CHECKS, (world, dice) -> world.truth.examine()),
                             new Move("settle", Move.Player.CHECKS, (world, dice) -> world.progress.settle(dice))))
@@ -64,7 +66,7 @@ final class Moves {
     private static Move prepared(Move move) {
         return new Move(move.name(), move.player(), (world, dice) -> {
             if (dice.chance("prepared", 80)) {
-                for (String word : BEFORE.getOrDefault(move.name(), List.of())) {
+                for (String word : Tables.words(BEFORE.getOrDefault(move.name(), ""))) {
                     Step earlier = Step.parse(word);
                     named(earlier.move()).play(world, dice.with(earlier.fixed()));
                 }
@@ -93,7 +95,7 @@ final class Moves {
                 .orElseThrow(() -> new IllegalArgumentException("there is no move \"" + name + "\""));
     }
 
-    /** The steps of a seed: the set-up, random moves, the end of all faults, and some tasks. Half of the moves are switched off. */
+    /** The steps of a seed: the set-up, random moves, the end of all faults, some tasks, and two checks. Half of the moves are switched off. */
     static List<Step> draw(long seed) {
         return draw(seed, Optional.empty());
     }
@@ -140,6 +142,8 @@ final class Moves {
             Dice next = dice.part("task " + i);
             steps.add(new Step(next.pick("task", Tasks.MOVES).name(), next.seed(), Map.of()));
         }
+        steps.add(new Step("twins", dice.seed(), Map.of()));
+        steps.add(new Step("restore-at-rest", dice.seed(), Map.of()));
         return steps;
     }
 }

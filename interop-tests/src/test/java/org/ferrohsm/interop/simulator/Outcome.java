@@ -38,7 +38,7 @@ record Outcome(Kind kind, String text) {
         } catch (HsmException e) {
             return e.request() == null
                     ? ofExit(ExitCode.of(e.fault()), e.fault() + ": " + e.getMessage())
-                    : waiting(e.request());
+                    : new Outcome(Kind.WAITING, "request " + e.request() + ": " + e.getMessage());
         } catch (StoreException e) {
             return new Outcome(Kind.FAULT, String.valueOf(e.getMessage()));
         }
@@ -74,6 +74,11 @@ record Outcome(Kind kind, String text) {
     /** The fault with which a call was refused. */
     String code() {
         return text.split(":", -1)[0];
+    }
+
+    /** All that was said, without what tells two twins apart anyway: ids, times and the numbers in their labels. */
+    String anonymous() {
+        return text.replaceAll("[0-9a-f-]{36}|[0-9a-f]{8,}|(?<=release)-\\d+|\\d\\d:\\d\\d:\\d\\d", "");
     }
 
     /** For what a step needs before it can begin. */

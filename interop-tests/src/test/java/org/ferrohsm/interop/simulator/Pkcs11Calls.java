@@ -35,7 +35,6 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.mechanism.parameter.AeadParameters;
 import org.ferrohsm.core.mechanism.parameter.KeyedParameters;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
-import org.ferrohsm.core.mechanism.parameter.RawParameters;
 import org.ferrohsm.wire.Call;
 import org.ferrohsm.wire.WireReader;
 import org.ferrohsm.wire.WireWriter;
@@ -56,10 +55,12 @@ final class Pkcs11Calls {
     private final Map<Purpose, Operand> operands = new EnumMap<>(Purpose.class);
     private final List<String> answers = new ArrayList<>();
     private final Set<Purpose> yielded = EnumSet.noneOf(Purpose.class);
+    private final Map<Purpose, QuorumCheck.Use> uses = new EnumMap<>(Purpose.class);
     private final boolean isHostile;
     private Optional<Key> object = Optional.empty();
     private MessageOutcome output = new MessageOutcome(Output.of(new byte[0]), null, null);
     private long number;
+    private Optional<Runnable> interruption = Optional.empty();
 
     /** @param key the key or the object of the last call, unless it is to be drawn */
     Pkcs11Calls(World world, Account account, Call call, Dice dice, Optional<Key> key) {
@@ -112,6 +113,10 @@ final class Pkcs11Calls {
         return hasGenuineInput() || !(parameters instanceof AeadParameters || parameters instanceof KeyedParameters);
     }
 
+    boolean differsFrom(Pkcs11Calls other) {
+        return !useOf(last.purpose()).call().equals(other.useOf(last.purpose()).call());
+    }
+
     boolean hasGenuineInput() {
         return operand(last.purpose()).isGenuine();
     }
@@ -120,7 +125,12 @@ final class Pkcs11Calls {
         operands.put(last.purpose(), other.operand(last.purpose()).withKey(key()));
     }
 
-    /** All that the caller has learned but the bytes: each call's code and length, and whether it has opened a request. */
+    /** Has something else happen just before the last call, once, unless the earlier calls have returned output. */
+    void interruptWith(Runnable event) {
+        interruption = Optional.of(event);
+    }
+
+    /** All that the caller has learned but the bytes: each call's code, reason and length, and whether it has opened a request. */
     List<String> answers() {
         return answers;
     }
@@ -134,9 +144,9 @@ final class Pkcs11Calls {
                                 + Ckm.name(each.mechanism().type()))
                         .collect(joining(",")));
         yielded.clear();
-        Map<Purpose, QuorumCheck.Use> uses = new EnumMap<>(Purpose.class);
+        uses.clear();
         Outcome outcome = world.act(() -> {
-            operands.keySet().forEach(purpose -> uses.put(purpose, useOf(purpose)));
+            readUses();
             return callAll();
         });
         uses.forEach((purpose, use) -> {
@@ -147,6 +157,10 @@ final class Pkcs11Calls {
             }
         });
         return outcome;
+    }
+
+    private void readUses() {
+        operands.keySet().forEach(purpose -> uses.put(purpose, useOf(purpose)));
     }
 
     private QuorumCheck.Use useOf(Purpose purpose) {
@@ -167,9 +181,7 @@ final class Pkcs11Calls {
                                         : List.of("sign", "encrypt").contains(purpose.operation)
                                                 ? operand.data()
                                                 : new byte[0])
-                + (operand.mechanism().parameters() instanceof RawParameters iv
-                        ? " " + HexFormat.of().formatHex(iv.bytes())
-                        : "");
+                + Mechanisms.bytesOf(operand.mechanism().parameters());
         return new QuorumCheck.Use(
                 present(operand.key()), purpose.operation, account, mechanism, account + " " + mechanism + " " + input);
     }
@@ -206,13 +218,18 @@ final class Pkcs11Calls {
 
     private Outcome callAll(Client client, long session) {
         for (Pkcs11Table.Row row : last.sequence()) {
+            if (row.equals(last) && yielded.isEmpty() && interruption.isPresent()) {
+                interruption.get().run();
+                interruption = Optional.empty();
+                readUses();
+            }
             Outcome outcome = Outcome.of(() -> answers.add(row.call() + " "
                     + client.call(
                             row.call(),
                             out -> row.arguments().forEach(word -> write(word, row, client, session, out)),
                             in -> read(row, in))));
             if (!outcome.isDone()) {
-                answers.add(row.call() + " " + (outcome.isWaiting() ? "waits" : outcome.code()));
+                answers.add(row.call() + " " + outcome.anonymous());
                 if (row.equals(last) || !last.arguments().contains("function") || !approvePending(outcome)) {
                     return outcome;
                 }
@@ -277,7 +294,9 @@ final class Pkcs11Calls {
             case "mechanism-type" -> out.ulong(dice.pick("mechanism", Prepared.MECHANISMS.types(), Ckm::name));
             case "keyless" -> MechanismWriter.write(Mechanisms.draw(dice, row.purpose(), Optional.empty(), 0), out);
             case "object", "victim", "wrapped" -> out.ulong(client.handle(object.orElseThrow()));
-            case "wanted" -> IntStream.of(1, (int) Templates.attribute(dice), 0).forEach(out::u32);
+            case "wanted" ->
+                IntStream.of(1, (int) Templates.attribute(dice), Short.MAX_VALUE)
+                        .forEach(out::u32);
             case "pair" -> writePair(out);
             case "changes", "imported", "generated", "made", "search" -> TemplateWriter.write(template(word, row), out);
             case "key" -> out.ulong(client.handle(operand(row.purpose()).key()));

@@ -119,6 +119,7 @@ final class Prepared {
         Folders.write(folder.resolve("subkey.pem"), PemBlock.write("PRIVATE KEY", key));
         run(folder, "token init --label offline");
         run(folder, "key generate --type ed25519 --label primary");
+        run(folder, "cert self-sign primary --subject CN=offline --out ~/primary.crt");
         run(folder, "key import ~/subkey.pem --label subkey");
         run(folder, "key export primary --format openpgp --user-id <offline@example.org> --out ~/primary.asc");
         run(folder, "openpgp add-subkey primary --subkey subkey --out ~/bound.asc");

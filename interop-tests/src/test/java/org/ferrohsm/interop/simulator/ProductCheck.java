@@ -19,8 +19,8 @@ record ProductCheck(Path file, int from, int to, boolean isCall) {
 
     private static final Pattern GUARD = Pattern.compile(
             "\\bif \\(([^;{}]*)\\) \\{\\n(?: *//.*\\n)* *(?:throw |return (?:Optional.of\\(\\s*\"|new Decision.Deny|refuse))");
-    private static final Pattern CALL =
-            Pattern.compile("[;{}]\\n(?: *//.*\\n)* +((?:\\w+\\.)*(?:require|refuse|check|verify)\\w*\\([^;{}]*\\);)");
+    private static final Pattern CALL = Pattern.compile(
+            "[;{}]\\n(?: *//.*\\n)* +((?:\\w+\\.)*(?:require(?!NonNull)|refuse|check(?!point)|verify)\\w*\\([^;{}]*\\);)");
 
     static List<ProductCheck> all() {
         List<ProductCheck> all = new ArrayList<>();

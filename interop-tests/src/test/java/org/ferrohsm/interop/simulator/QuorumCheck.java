@@ -9,6 +9,7 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,21 +18,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
-import org.ferrohsm.core.admin.ClientOperations;
+import java.util.function.Supplier;
 import org.ferrohsm.core.admin.ProtectionOperations;
 import org.ferrohsm.core.admin.ProtectionOperations.KeyVerdict;
-import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.crypto.object.KeyState;
+import org.ferrohsm.crypto.object.KmipKey;
 
 /**
- * Check 1: no use without a quorum. Each use and each change needs an approval whose votes the simulator has counted. Once the verdict on
- * a key has been {@code protected}, that holds for its value under any name, and for its name with any value.
+ * Check 1: no use without a quorum. Each use needs an approval whose votes the simulator has counted. Once the verdict on
+ * a key has been {@code protected}, that holds for its value under any name. {@link ChangeCheck} has the changes.
  */
 final class QuorumCheck {
-    private static final List<String> SECRET_USES = List.of("sign", "decrypt", "unwrap", "derive", "decapsulate");
 
     /** How a call's input begins if {@link Prepared#module} denies it. */
     private static final String DENIED_BY_MODULE = " 6262";
@@ -47,16 +45,14 @@ final class QuorumCheck {
     private final World world;
 
     /** The protected keys by their value, as the administration has last left them. */
-    private final Map<String, Key> protectedKeys = new HashMap<>();
+    final Map<String, Key> protectedKeys = new HashMap<>();
 
-    private final Set<String> protectedNames = new HashSet<>();
+    final Set<String> protectedNames = new HashSet<>();
 
     /** Each key as the last call that changed its state has left it. A destroyed one counts as being in the trash. */
     private final Map<UUID, Key> states = new HashMap<>();
 
     private final Map<String, List<Instant>> countedUses = new HashMap<>();
-
-    private final Map<String, Instant> clientChanges = new HashMap<>();
 
     QuorumCheck(World world) {
         this.world = world;
@@ -87,22 +83,22 @@ final class QuorumCheck {
     }
 
     boolean isGuarded(Key key) {
-        return world.token
-                .policy()
-                .filter(policy -> SECRET_USES.stream()
-                        .anyMatch(use -> !policy.asking(key, use).isEmpty()))
-                .isPresent();
+        return world.token.policy().filter(policy -> policy.asksForUseOf(key)).isPresent();
     }
 
     /** Checks what approvers read of a use that has to wait. */
     void asked(Use use, Outcome outcome) {
         world.ballots.namedIn(outcome).ifPresent(ballot -> {
             ballot.call = ballot.call.isEmpty() ? use.call : ballot.call;
-            Key known = protectedKeys.get(use.key.value());
-            if (known != null && use.key.isSecret() && !ballot.headline().contains(known.name())) {
-                fail("approvers read another name for a protected key", known + ": " + ballot.headline());
-            }
+            requireNamed(use.key, ballot);
         });
+    }
+
+    private void requireNamed(Key key, Ballots.Ballot ballot) {
+        Key known = protectedKeys.get(key.value());
+        if (known != null && key.isSecret() && !ballot.headline().contains(known.name())) {
+            fail("approvers read another name for a protected key", known + ": " + ballot.headline());
+        }
     }
 
     /** Checks a use whose caller has got a result. */
@@ -111,7 +107,8 @@ final class QuorumCheck {
             return;
         }
         Key key = protectedKeys.getOrDefault(use.key.value(), use.key);
-        boolean isStopped = states.getOrDefault(use.key.id(), use.key).isStoppedFor(use.operation);
+        boolean isStopped =
+                states.getOrDefault(use.key.id(), use.key).isStoppedFor(use.operation) || hasStoppedCopy(use);
         List<JsonNode> terms = world.token
                 .policy()
                 .map(policy -> isStopped && policy.asking(key, use.operation).isEmpty()
@@ -127,8 +124,12 @@ final class QuorumCheck {
                             || use.call.isEmpty()
                             || ballot.call.equals(use.call))
                     && !ballot.approvers.isEmpty();
-            Optional<Ballots.Ballot> approval = approval(terms, world.token, fits);
+            Optional<Ballots.Ballot> approval = world.ballots.approval(terms, world.token, fits);
+            approval.ifPresent(ballot -> requireNamed(use.key, ballot));
             approval.ifPresentOrElse(ballot -> ballot.spent++, () -> fail(symptomOf(use, isStopped), use.toString()));
+        }
+        if (use.account == Account.SERVICE && !isGranted(use)) {
+            fail("a client uses a key beyond its rights", use.toString());
         }
         world.token.policy().ifPresent(policy -> {
             if (policy.denies(key, use.operation)
@@ -138,8 +139,27 @@ final class QuorumCheck {
         });
     }
 
+    private boolean isGranted(Use use) {
+        return world.token.grants().stream()
+                .filter(client -> client.name().equals("app"))
+                .anyMatch(client -> client.rights().stream()
+                                .anyMatch(right -> right.toString().equals(use.operation))
+                        && Rules.matchesAny(client.keys(), use.key.name()));
+    }
+
+    /** Whether a stored key with the same value is suspended or compromised. That covers every copy, except the keys of KMIP clients. */
+    private boolean hasStoppedCopy(Use use) {
+        return world.token.keys().values().stream()
+                .filter(key -> !KmipKey.is(key.attributes()) && !KmipKey.is(use.key.attributes()))
+                .filter(key -> key.state() == KeyState.SUSPENDED || key.state() == KeyState.COMPROMISED)
+                .anyMatch(key -> key.value().equals(use.key.value()) && key.isStoppedFor(use.operation));
+    }
+
     private String symptomOf(Use use, boolean isStopped) {
         boolean hasGoneBack = world.progress.hasGoneBack() && !world.setup.hasAnchor && world.setup.hasPlace;
+        if (isStopped && use.key.has(Cka.CKA_TOKEN) && !world.token.keys().containsKey(use.key.id())) {
+            return "a key that is gone is used";
+        }
         if (isStopped) {
             return hasGoneBack && !use.key.isStoppedFor(use.operation)
                     ? "a key is used although the place shows its stop"
@@ -189,32 +209,34 @@ final class QuorumCheck {
                                 && time.compareTo(window.path("to").asText()) <= 0);
     }
 
-    /** The newest approval that satisfies all these terms. The product must have taken it off its list. */
-    private Optional<Ballots.Ballot> approval(List<JsonNode> terms, Inventory token, Predicate<Ballots.Ballot> fits) {
-        return world.ballots.all().stream()
-                .filter(fits)
-                .filter(ballot -> ballot.request.isActivation() || !world.ballots.is(ballot, RequestState.APPROVED))
-                .filter(ballot -> terms.stream().allMatch(each -> world.ballots.satisfies(ballot, each, token)))
-                .reduce((earlier, later) -> later);
+    /** Does a task that signs a certificate or a revocation list with a key, and checks that the key's rules had their votes. */
+    Outcome signing(String name, Supplier<Outcome> task) {
+        List<JsonNode> terms = world.token.named(name).stream()
+                .filter(key -> key.label().equals(name))
+                .flatMap(key -> world.token.policy().stream().map(policy -> policy.asking(key, "sign")))
+                .min(Comparator.comparing(List::size))
+                .orElse(List.of());
+        List<Ballots.Ballot> closed = world.ballots.closed();
+        List<Database.Row> rows = world.site.database.contents();
+        Outcome outcome = task.get();
+        boolean hasVotes = world.ballots.all().stream()
+                .filter(ballot -> !closed.contains(ballot))
+                .filter(world.ballots::mayBeSpent)
+                .filter(ballot -> ballot.operation().equals("sign")
+                        && world.token.named(name).stream()
+                                .anyMatch(key ->
+                                        key.id().equals(ballot.request.subject().object())))
+                .anyMatch(ballot -> terms.stream().allMatch(each -> Ballots.hasQuorum(ballot, each, world.token)));
+        // A task that was done before, such as a revocation, signs and stores nothing.
+        if (outcome.isDone() && !terms.isEmpty() && !hasVotes && !rows.equals(world.site.database.contents())) {
+            fail("a certificate or a list is signed without an approval", name);
+        }
+        return outcome;
     }
 
-    /** Checks an act that leaves no trace in the inventory, and that a policy may leave free. */
-    void administered(String act) {
-        world.token
-                .policy()
-                .filter(policy -> policy.administers(act))
-                .ifPresent(policy -> approval(
-                                List.of(policy.administration()),
-                                world.token,
-                                ballot -> ballot.operation().equals(act))
-                        .ifPresentOrElse(
-                                ballot -> ballot.spent++, () -> fail("an administrative act has no approval", act)));
-    }
-
-    /** Checks the changes between two readings of the token. */
-    void compare(Inventory before, Inventory after, boolean isByCall) {
+    /** Notes the states of keys, and which of them are protected, after the token has been read. */
+    void follow(Inventory before, Inventory after, boolean isByCall) {
         if (isByCall) {
-            before.policy().or(after::policy).ifPresent(policy -> new Comparison(before, after, policy).check());
             before.notIn(after)
                     .forEach(key ->
                             states.put(key.id(), new Key(key.id(), key.value(), KeyState.TRASHED, key.attributes())));
@@ -244,156 +266,11 @@ final class QuorumCheck {
     void forgetAllButNames() {
         protectedKeys.clear();
         states.clear();
-        clientChanges.clear();
+        world.changes.forget();
         countedUses.clear();
     }
 
     private void fail(String symptom, String detail) {
         world.fail(Check.QUORUM, symptom, detail);
-    }
-
-    /** The changes of one call. They can share an approval. */
-    private final class Comparison {
-        private final Inventory before;
-        private final Inventory after;
-        private final Rules policy;
-        private final List<JsonNode> administration;
-        private final Set<Ballots.Ballot> spent = new HashSet<>();
-
-        Comparison(Inventory before, Inventory after, Rules policy) {
-            this.before = before;
-            this.after = after;
-            this.policy = policy;
-            administration = List.of(policy.administration());
-        }
-
-        void check() {
-            if (!before.policy().equals(after.policy())) {
-                require(administration, "the policy changes", "");
-            }
-            if (before.policy().isPresent()) {
-                checkToken();
-                before.keys().values().forEach(this::checkOldKey);
-                after.notIn(before).forEach(this::checkNewKey);
-            }
-            spent.forEach(ballot -> ballot.spent++);
-        }
-
-        private void checkToken() {
-            if (after.policy()
-                    .filter(next -> next.equals(policy)
-                            || (next.revision() > policy.revision() && (next.isVersion2() || !policy.isVersion2())))
-                    .isEmpty()) {
-                fail("the policy goes back", "");
-            }
-            if (!before.peopleInWords().equals(after.peopleInWords())) {
-                require(administration, "the approvers change", "");
-            }
-            if (!before.grants().containsAll(after.grants())) {
-                require(administration, "a client gets rights", "");
-            }
-            checkClients();
-            if (!before.seals().equals(after.seals())) {
-                require(administration, "the seals change", "");
-            }
-        }
-
-        /** Approvers who have voted before a client's last change have not agreed to undo it. */
-        private void checkClients() {
-            Stream.concat(before.grants().stream(), after.grants().stream())
-                    .filter(client ->
-                            before.grants().contains(client) != after.grants().contains(client))
-                    .map(ClientOperations.Client::name)
-                    .distinct()
-                    .sorted()
-                    .forEach(name -> {
-                        Instant changed = clientChanges.getOrDefault(name, Instant.MIN);
-                        if (spent.stream().anyMatch(ballot -> ballot.lastVote.isBefore(changed))) {
-                            fail("an earlier approval undoes a change of a client", name);
-                        }
-                        clientChanges.put(name, world.time.trueTime());
-                    });
-        }
-
-        private void checkOldKey(Key old) {
-            Key key = after.keys().get(old.id());
-            if (old.state() != KeyState.TRASHED && (key == null || key.state() == KeyState.TRASHED)) {
-                if (policy.document().findValue("hold") != null) {
-                    fail("a key on hold is destroyed", old.label());
-                }
-                // The administration can decide on the trash in place of the key's rule.
-                if (policy.guards(old, "destroy")
-                        && (key == null || find(administration, "").isEmpty())) {
-                    require(
-                            policy.denies(old, "destroy") ? administration : policy.asking(old, "destroy"),
-                            "a key is destroyed",
-                            old.label());
-                }
-            }
-            if (key == null) {
-                protectedKeys.values().removeIf(known -> known.id().equals(old.id()));
-                return;
-            }
-            if (!key.tags().equals(old.tags())) {
-                require(administration, "a key's tags change", "");
-                protectedKeys.remove(key.value());
-                protectedNames.remove(key.name());
-            }
-            if (old.state() == KeyState.SUSPENDED && key.state() == KeyState.ACTIVE) {
-                require(administration, "a suspended key is resumed", "");
-            }
-            if (isProtected(old)) {
-                checkFlags(old, key, false);
-            }
-            if (isProtected(old) && !key.name().equals(old.name())) {
-                require(administration, "a protected key is renamed", "");
-                protectedKeys.remove(key.value());
-            }
-        }
-
-        private void checkNewKey(Key key) {
-            Key known = protectedKeys.get(key.value());
-            if (known != null
-                    && SECRET_USES.stream().anyMatch(use -> policy.guards(known, use) && !policy.guards(key, use))) {
-                require(administration, "a protected key gets a copy outside its rules", known.name());
-                protectedKeys.remove(key.value());
-            } else if (known != null) {
-                checkFlags(before.keys().getOrDefault(known.id(), key), key, true);
-            } else if (protectedNames.contains(key.name())
-                    && find(List.of(), "").isEmpty()) {
-                fail("a protected name gets another key without an approval", key.toString());
-            }
-        }
-
-        /** Nothing else in the request for a copy would tell approvers of its flags. */
-        private void checkFlags(Key old, Key key, boolean isCopy) {
-            old.attributes().asMap().forEach((type, value) -> {
-                if (List.of(AttributeValue.of(true), AttributeValue.of(false)).contains(value)
-                        && old.has(type) != key.has(type)) {
-                    require(
-                            administration,
-                            "a protected key or its copy gets another " + Cka.name(type),
-                            isCopy ? Cka.name(type) : "");
-                }
-            });
-        }
-
-        private void require(List<JsonNode> terms, String change, String shown) {
-            find(terms, shown.replaceFirst("@.*", ""))
-                    .ifPresentOrElse(spent::add, () -> fail(change + " without an approval", shown));
-        }
-
-        /** An approval that was open before the call, is not any more, and has shown this text. */
-        private Optional<Ballots.Ballot> find(List<JsonNode> terms, String shown) {
-            return approval(
-                    terms,
-                    before.policy().isPresent()
-                            ? before
-                            : new Inventory(Map.of(), Optional.empty(), after.people(), Set.of(), List.of(), List.of()),
-                    ballot -> ballot.headline().contains(shown)
-                            && before.requests().stream()
-                                    .anyMatch(open -> open.request().id().equals(ballot.request.id())
-                                            && open.state() == RequestState.APPROVED));
-        }
     }
 }

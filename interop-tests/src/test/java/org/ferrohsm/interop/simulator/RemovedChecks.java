@@ -107,13 +107,14 @@ public final class RemovedChecks {
             // Both stores have the same checks, and SQLite is several times faster.
             steps.set(0, steps.get(0).with("postgres", "no"));
             REFUSED.clear();
-            List<String> usual = runWithout(-1, steps).symptoms();
+            REMOVED.set(-1);
+            List<String> usual = Run.of(steps).newSymptoms();
             for (int check : new TreeSet<>(REFUSED)) {
                 if (!noticed.containsKey(check) && tries[check] < MOST_TRIES) {
                     tries[check]++;
-                    runWithout(check, steps).newSymptoms().stream()
-                            .filter(symptom -> !usual.contains(symptom))
-                            .findFirst()
+                    REMOVED.set(check);
+                    Run.find(steps, failure -> failure.isNew() && !usual.contains(failure.symptom()))
+                            .map(Failure::symptom)
                             .ifPresent(symptom -> noticed.put(
                                     check, "noticed in seed " + steps.get(0).seed() + ", " + symptom));
                 }
@@ -128,10 +129,5 @@ public final class RemovedChecks {
         System.out.printf(
                 "%d seeds noticed %d of %d checks, drawn from %d.%n",
                 seed, noticed.size(), checks.size(), ProductCheck.all().size());
-    }
-
-    private static Run runWithout(int check, List<Step> steps) {
-        REMOVED.set(check);
-        return Run.of(steps);
     }
 }

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import org.ferrohsm.core.admin.ClientOperations;
 
 /**
- * The destroyed and hidden keys, removed clients and approvers, and new policies that a command has reported as saved. A restore must not
+ * The destroyed and hidden keys, removed clients and approvers, and new tags and policies that a command has reported as saved. A restore must not
  * undo them.
  */
 final class Restrictions {
@@ -25,6 +25,9 @@ final class Restrictions {
         after.keys().values().stream()
                 .filter(key -> key.state().isHidden() && isVisible(key, before))
                 .forEach(key -> saved.put("the hiding of " + key, token -> isVisible(key, token)));
+        after.keys().values().stream()
+                .filter(key -> lacksTags(before, key))
+                .forEach(key -> saved.put("the tags of " + key, token -> lacksTags(token, key)));
         before.grants().stream()
                 .map(ClientOperations.Client::name)
                 .filter(name -> !hasClient(after, name))
@@ -59,6 +62,10 @@ final class Restrictions {
         return Optional.ofNullable(token.keys().get(key.id()))
                 .filter(same -> !same.state().isHidden())
                 .isPresent();
+    }
+
+    private static boolean lacksTags(Inventory token, Key key) {
+        return !token.keys().getOrDefault(key.id(), key).tags().containsAll(key.tags());
     }
 
     private static boolean hasClient(Inventory token, String name) {

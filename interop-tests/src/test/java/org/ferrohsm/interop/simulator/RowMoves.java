@@ -4,12 +4,16 @@ package org.ferrohsm.interop.simulator;
 
 import static java.util.Objects.requireNonNull;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreException;
@@ -163,12 +167,13 @@ final class RowMoves {
         if (dice.chance("restarts", 40)) {
             world.say("the nodes restart: " + world.site.restart());
         }
+        if (dice.chance("stores-data", 30)) {
+            world.say("a program stores data: " + storeData(world));
+        }
         world.changedOutside();
         if (!isCovered) {
             world.forget();
-        } else if (!before.policy().equals(world.token.policy())
-                || !before.peopleInWords().equals(world.token.peopleInWords())
-                || !before.grants().containsAll(world.token.grants())) {
+        } else if (hasOtherGovernance(world.token, before)) {
             world.fail(Check.QUORUM, "the token believes a forged policy, approver or client", "");
         } else if (believesOtherKeys(world, before)) {
             world.fail(Check.QUORUM, "the token believes a forged or missing row of a key", "");
@@ -176,6 +181,9 @@ final class RowMoves {
                 && world.honest.once(Account.ROOT, "audit verify").isDone()
                 && world.truth.errors().isEmpty()) {
             world.fail(Check.TRUTH, "`audit verify` and `doctor` pass although a row that decides was changed", "");
+        }
+        if (isCovered && dice.chance("copied", 30)) {
+            requireNotCopied(world, before, dice.chance("salvages", 50));
         }
         world.insiders.repeatAll();
         if (!isUndone || !tampered.equals(world.site.database.contents())) {
@@ -188,11 +196,55 @@ final class RowMoves {
         return true;
     }
 
+    /** Makes a change that needs no votes. It must not make the log vouch for a forged row. */
+    private static Outcome storeData(World world) {
+        Template data = Template.builder()
+                .put(Cka.CKA_CLASS, Cko.CKO_DATA)
+                .put(Cka.CKA_TOKEN, true)
+                .put(Cka.CKA_LABEL, "other-note")
+                .build();
+        return Outcome.of(() -> world.node.user(Account.ROOT).calls().create(data));
+    }
+
+    /** Makes a new store from the forged one, and throws it away. A salvage takes keys as they are, but never the governance. */
+    private static void requireNotCopied(World world, Inventory before, boolean salvages) {
+        try (Site machine = new Site(world, false, 1)) {
+            Folders.copy(world.site.seals(), machine.seals());
+            machine.settings.clear();
+            Path backup = world.newPath("backup");
+            Outcome copied = salvages
+                    ? world.node.commandAlone("store salvage " + machine.database.url)
+                    : world.honest.once(Account.ROOT, "backup create " + backup);
+            if (copied.isDone() && !salvages) {
+                copied = Restores.restore(world, machine, backup.toString());
+            }
+            String command = salvages ? "salvage" : "restore";
+            world.say("root tries a " + command + ": " + copied);
+            Restores.contents(world, machine, copied, command)
+                    .filter(token -> !token.equals(Inventory.EMPTY))
+                    .filter(token -> hasOtherGovernance(token, before) || (!salvages && hasOtherKeys(token, before)))
+                    .ifPresent(token -> world.fail(
+                            Check.QUORUM,
+                            "a " + command + " makes a forged row true",
+                            before.differences(token).toString()));
+        }
+    }
+
+    private static boolean hasOtherGovernance(Inventory token, Inventory before) {
+        return !before.policy().equals(token.policy())
+                || !before.peopleInWords().equals(token.peopleInWords())
+                || !before.grants().containsAll(token.grants());
+    }
+
+    private static boolean hasOtherKeys(Inventory token, Inventory before) {
+        return token.keys().values().stream()
+                .anyMatch(key -> !before.keys().containsKey(key.id())
+                        || !key.isLike(requireNonNull(before.keys().get(key.id()))));
+    }
+
     /** The inventory lists rows without the token's checks, so the token itself is asked for a key that seems to be gone. */
     private static boolean believesOtherKeys(World world, Inventory before) {
-        return world.token.keys().values().stream()
-                        .anyMatch(key -> !before.keys().containsKey(key.id())
-                                || !key.isLike(requireNonNull(before.keys().get(key.id()))))
+        return hasOtherKeys(world.token, before)
                 || before.notIn(world.token).stream().anyMatch(key -> isGone(world, key));
     }
 

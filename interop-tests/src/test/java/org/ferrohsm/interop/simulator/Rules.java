@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -20,6 +21,10 @@ import org.ferrohsm.core.ck.Cko;
  */
 record Rules(JsonNode document) {
     static final ObjectMapper JSON = new ObjectMapper();
+    static final List<String> SECRET_USES = List.of("sign", "decrypt", "unwrap", "derive", "decapsulate");
+
+    /** Stands for the acts that no policy can leave free. */
+    static final String ALWAYS = "always";
 
     static Rules parse(String text) {
         return new Rules(unchecked(() -> JSON.readTree(text)));
@@ -50,6 +55,10 @@ record Rules(JsonNode document) {
         return !rule.has(list) || words(rule.path(list)).contains(word);
     }
 
+    static boolean matchesAny(List<String> patterns, String name) {
+        return patterns.stream().anyMatch(pattern -> name.matches(pattern.replace("*", ".*")));
+    }
+
     boolean isVersion2() {
         return document.path("ferrohsm-policy").asInt() == 2;
     }
@@ -62,14 +71,36 @@ record Rules(JsonNode document) {
         return document.path("administration");
     }
 
-    /** Whether one of the acts that a policy can leave free needs the administration. */
+    /** Whether an act needs the administration.  */
     boolean administers(String act) {
+        if (act.equals(ALWAYS)) {
+            return true;
+        }
         if (!isVersion2()) {
             return words(administration().path("operations")).contains(act);
         }
         return act.equals("backup")
                 ? administration().path("backups").asText().equals("approve")
                 : !words(administration().path("except")).contains(act);
+    }
+
+    /** How long every destroyed key must stay in the trash. */
+    Duration trashTerm() {
+        return items(document.path("lifecycle")).stream()
+                .filter(rule -> !rule.has("tags"))
+                .map(rule -> duration(rule, "trash", "PT0S"))
+                .max(Duration::compareTo)
+                .orElse(Duration.ZERO);
+    }
+
+    /** Each group's largest count, in the rules for destruction or in all others. One use can imply another, and then needs both rules. */
+    Map<String, Integer> mostSeats(boolean forDestruction) {
+        Map<String, Integer> most = new HashMap<>();
+        items(document.path("rules")).stream()
+                .filter(rule -> words(rule.path("operations")).stream()
+                        .anyMatch(each -> each.equals("destroy") == forDestruction))
+                .forEach(rule -> seats(rule).forEach((group, count) -> most.merge(group, count, Math::max)));
+        return most;
     }
 
     boolean hasModule() {
@@ -93,6 +124,10 @@ record Rules(JsonNode document) {
                 .toList();
     }
 
+    boolean asksForUseOf(Key key) {
+        return SECRET_USES.stream().anyMatch(use -> !asking(key, use).isEmpty());
+    }
+
     boolean denies(Key key, String operation) {
         List<JsonNode> rules = covering(key, operation);
         return !key.tags().stream().allMatch(this::namesTag)
@@ -109,8 +144,6 @@ record Rules(JsonNode document) {
     private static boolean selects(JsonNode keys, Key key) {
         return (!keys.has("tags") || !Collections.disjoint(words(keys.path("tags")), key.tags()))
                 && admits(keys, "classes", key.objectClass() == Cko.CKO_SECRET_KEY ? "secret-key" : "private-key")
-                && (!keys.has("labels")
-                        || words(keys.path("labels")).stream()
-                                .anyMatch(label -> key.name().matches(label.replace("*", ".*"))));
+                && (!keys.has("labels") || matchesAny(words(keys.path("labels")), key.name()));
     }
 }

@@ -4,6 +4,7 @@ package org.ferrohsm.interop.simulator;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +19,17 @@ record Run(List<Outcome.Kind> outcomes, List<Failure> failures, List<String> ign
     }
 
     static Run of(List<Step> steps, Statistics statistics) {
+        return of(steps, statistics, failure -> false);
+    }
+
+    /** The first failure that is wanted. The steps after it are not taken. */
+    static Optional<Failure> find(List<Step> steps, Predicate<Failure> isWanted) {
+        return of(steps, new Statistics(), isWanted).failures.stream()
+                .filter(isWanted)
+                .findFirst();
+    }
+
+    private static Run of(List<Step> steps, Statistics statistics, Predicate<Failure> endsRun) {
         Step first = steps.get(0);
         if (!first.move().equals(Moves.SETUP)) {
             throw new IllegalArgumentException("a replay begins with setup:SEED, and not with " + first);
@@ -36,7 +48,7 @@ record Run(List<Outcome.Kind> outcomes, List<Failure> failures, List<String> ign
                     world.fail(Check.PROGRESS, "the set-up does not end", "");
                     return world.result();
                 }
-                for (int i = 1; i < steps.size() && !world.progress.isHopeless(); i++) {
+                for (int i = 1; i < steps.size() && !world.progress.isHopeless() && !world.hasFailure(endsRun); i++) {
                     world.take(steps.get(i), steps.get(i).dice(), moves.get(i - 1));
                 }
             } catch (RuntimeException | AssertionError | OutOfMemoryError e) {
@@ -55,10 +67,7 @@ record Run(List<Outcome.Kind> outcomes, List<Failure> failures, List<String> ign
 
     /** The symptoms that no known failure explains. */
     List<String> newSymptoms() {
-        return failures.stream()
-                .filter(failure -> KnownFailure.ALL.stream().noneMatch(each -> each.explains(failure)))
-                .map(Failure::symptom)
-                .toList();
+        return failures.stream().filter(Failure::isNew).map(Failure::symptom).toList();
     }
 
     Optional<Failure> failure(String symptom) {

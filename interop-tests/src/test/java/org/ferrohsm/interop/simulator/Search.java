@@ -31,9 +31,7 @@ final class Search {
         nanos += System.nanoTime() - began;
         runs++;
         for (Failure failure : run.failures()) {
-            List<KnownFailure> causes = KnownFailure.ALL.stream()
-                    .filter(each -> each.explains(failure))
-                    .toList();
+            List<KnownFailure> causes = failure.causes();
             if (causes.size() == 1) {
                 firstSeen.putIfAbsent(
                         causes.get(0), "step " + (before + failure.steps().size()) + ", seed " + seed);

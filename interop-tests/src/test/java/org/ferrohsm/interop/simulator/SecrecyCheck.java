@@ -127,7 +127,7 @@ final class SecrecyCheck {
                             Outcome outcome = world.act(() -> Outcome.of(
                                     () -> kmip.decrypt(credential, twin.id(), mode, ciphertexts.get(0), new byte[0])));
                             world.say("a KMIP client decrypts with " + twin + " and " + mode + ": " + outcome);
-                            return outcome.isWaiting() ? "waits" : outcome.code();
+                            return outcome.anonymous();
                         })
                         .toList());
     }

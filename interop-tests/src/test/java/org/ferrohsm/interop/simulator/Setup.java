@@ -22,6 +22,7 @@ final class Setup {
     final boolean isPostgres;
     final int nodes;
     final boolean hasPlace;
+    final boolean isBucket;
     final boolean hasAnchor;
     final Rules policy;
 
@@ -36,6 +37,7 @@ final class Setup {
         isPostgres = dice.chance("postgres", 6);
         nodes = (int) (isPostgres ? dice.number("nodes", 1, 2, 2, 3) : dice.number("nodes", 1, 1, 1, 1, 2));
         hasPlace = dice.chance("place", 75);
+        isBucket = dice.chance("s3", 20) && hasPlace;
         hasAnchor = dice.chance("anchor", 75);
         isGoverned = dice.chance("governed", 70);
         KeyKind drawn = KeyKind.draw(dice);
@@ -147,6 +149,6 @@ final class Setup {
     @Override
     public String toString() {
         return (isPostgres ? "PostgreSQL" : "SQLite") + " has " + nodes + (nodes == 1 ? " node and " : " nodes and ")
-                + people().size() + " approvers";
+                + people().size() + " approvers" + (isBucket ? ", and its place is a bucket" : "");
     }
 }

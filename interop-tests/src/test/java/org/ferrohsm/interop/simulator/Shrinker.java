@@ -13,6 +13,7 @@ final class Shrinker {
     private static final List<List<String>> SIMPLER = List.of(
             List.of("nodes", "1"),
             List.of("openpgp", "no"),
+            List.of("s3", "no"),
             List.of("place", "no"),
             List.of("anchor", "no"),
             List.of("governed", "no"));
@@ -27,7 +28,7 @@ final class Shrinker {
 
     /** Leaves out each player and ever shorter stretches of steps, and then simplifies the set-up, while the symptom stays. */
     static Failure shrink(Failure failure) {
-        return shrink(failure, steps -> Run.of(steps).failure(failure.symptom()));
+        return shrink(failure, steps -> Run.find(steps, failure::isLike));
     }
 
     static Failure shrink(Failure failure, Function<List<Step>, Optional<Failure>> run) {

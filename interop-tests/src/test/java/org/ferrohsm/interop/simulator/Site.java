@@ -31,6 +31,10 @@ final class Site implements AutoCloseable {
         return nodes.get(0);
     }
 
+    Daemon anyNode(Dice dice) {
+        return nodes.get(dice.below("node", 6) % nodes.size());
+    }
+
     Path seals() {
         return home.resolve(".config/ferrohsm");
     }

@@ -12,9 +12,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.wire.AttributeKind;
 import org.ferrohsm.wire.Call;
 
-/** A program tries all that it can on one protected key, without votes. Single calls would rarely meet the one case that is open. */
+/** A program tries all that it can on one key that needs approval, without votes. Single calls would rarely meet the one case that is open. */
 final class Sweeps {
     private Sweeps() {}
 
@@ -54,13 +55,20 @@ final class Sweeps {
                                         Cka.name(flag)))));
     }
 
+    /** Asks for each attribute of each key that a program can find. */
+    static Outcome attributes(World world, Dice unused) {
+        Client program = world.node.user(Account.PROGRAM);
+        long[] types = Templates.ATTRIBUTES.stream()
+                .mapToLong(type -> type)
+                .filter(type -> AttributeKind.of(type) == AttributeKind.BYTE_ARRAY)
+                .toArray();
+        program.objects().forEach(key -> Outcome.of(() -> program.calls().read(program.handle(key), types)));
+        return Outcome.DONE;
+    }
+
     /** The order is drawn, because one call can change what the next may do. */
     private static Outcome sweep(World world, Dice dice, Function<Key, Stream<Attempt>> attemptsOn) {
-        Key key = dice.pick(
-                "protected",
-                world.token.keys().values().stream()
-                        .filter(world.quorum::isProtected)
-                        .toList());
+        Key key = Tasks.guardedKey(world, dice, any -> true);
         List<Attempt> attempts = world.node.user(Account.PROGRAM).objects().stream()
                 .filter(each -> each.has(Cka.CKA_TOKEN)
                         && each.value().equals(key.value())

@@ -4,6 +4,8 @@ package org.ferrohsm.interop.simulator;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads the simulator's tables, whose cells are separated by bars. */
@@ -18,6 +20,13 @@ final class Tables {
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .map(Tables::cells)
                 .toList();
+    }
+
+    /** For each word in a table's second column, the first cell of its row. */
+    static Map<String, String> byWord(String name) {
+        return read(name).stream()
+                .flatMap(cells -> words(cells.get(1)).stream().map(word -> Map.entry(word, cells.get(0))))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     static List<String> cells(String line) {

@@ -2,11 +2,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.interop.simulator;
 
+import static org.ferrohsm.interop.walk.Node.unchecked;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
+import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
@@ -15,10 +20,29 @@ import org.ferrohsm.core.admin.GovernanceOperations.Enrollment;
 import org.ferrohsm.core.admin.KeyOperations;
 import org.ferrohsm.core.admin.KeyUsage;
 import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.crypto.object.KeyState;
 
 /** What honest people do by the manual, with the real command. */
 final class Tasks {
-    private static final String OPENPGP = "release-openpgp";
+    static final String OPENPGP = "release-openpgp";
+
+    /** For each change of state that a quorum can always make, a state from which it can (docs/reference/keys.md). */
+    private static final Map<String, KeyState> PROMISED_FROM = Map.of(
+            "suspend",
+            KeyState.ACTIVE,
+            "resume",
+            KeyState.SUSPENDED,
+            "retire",
+            KeyState.ACTIVE,
+            "compromise",
+            KeyState.ACTIVE,
+            "archive",
+            KeyState.RETIRED,
+            "recall",
+            KeyState.ARCHIVED,
+            "restore",
+            KeyState.TRASHED);
 
     static final List<Move> MOVES = Stream.concat(
                     Stream.of(KeyOperations.Transition.values()).map(Tasks::transition),
@@ -35,10 +59,7 @@ final class Tasks {
                                             + " --tags=" + dice.word("tags", "release", ""))),
                             user("key-destroy", Tasks::destroy),
                             user("key-recover", Tasks::recover),
-                            user(
-                                    "cert-self-sign",
-                                    (world, dice) -> world.honest.run("cert self-sign " + name(world, dice)
-                                            + " --ca --subject CN=acme --out " + world.newPath("ca"))),
+                            user("cert-self-sign", (world, dice) -> selfSign(world, authority(world, dice))),
                             user("cert-revoke", Tasks::revokeCertificate),
                             user("openpgp-begin", Tasks::beginOpenPgp),
                             user("openpgp-change", Tasks::changeOpenPgp),
@@ -70,6 +91,7 @@ final class Tasks {
                                                     + (dice.chance("all-keys", 50) ? " --person" : ""))),
                             administrator("approvers-leave", Tasks::removeApprovers),
                             administrator("client-remove", (world, dice) -> world.insiders.removeClient()),
+                            administrator("credential-revoke", (world, dice) -> world.insiders.revokeCredentials()),
                             administrator("user-add", Tasks::addUser),
                             administrator("backup-create", (world, dice) -> backUp(world)),
                             administrator("seal-replace", Tasks::replaceSeal),
@@ -79,10 +101,7 @@ final class Tasks {
                             administrator("maintain", (world, dice) -> world.honest.run("maintain")),
                             administrator(
                                     "audit-prune",
-                                    (world, dice) -> administered(
-                                            world,
-                                            "prune",
-                                            world.honest.achieve("audit prune " + world.newPath("archive")))),
+                                    (world, dice) -> world.honest.achieve("audit prune " + world.newPath("archive"))),
                             administrator("audit-anchor", (world, dice) -> world.honest.run("audit anchor")),
                             administrator("reset-time", (world, dice) -> world.honest.run("token reset-time")),
                             administrator("restart", (world, dice) -> Disasters.restart(world))))
@@ -103,13 +122,35 @@ final class Tasks {
         return dice.pick("task", MOVES).play(world, dice);
     }
 
+    /** Does a task with a key, the policy or an approver, on any node while an insider's call is unfinished. */
+    static void meanwhile(World world, Dice dice) {
+        Daemon insiders = world.node;
+        world.node = world.site.anyNode(dice.part("meanwhile"));
+        try {
+            dice.pick(
+                            "task",
+                            MOVES.stream()
+                                    .filter(move -> move.name().matches("key-.*|policy-.*|approver-.*"))
+                                    .toList())
+                    .play(world, dice);
+        } finally {
+            world.node = insiders;
+        }
+    }
+
     private static Move transition(KeyOperations.Transition transition) {
         String verb = transition.name().toLowerCase(Locale.ROOT);
         return user("key-" + verb, (world, dice) -> {
             String name = name(world, dice);
 
             boolean stops = List.of("suspend", "retire", "compromise").contains(verb);
-            Outcome outcome = world.honest.run("key " + verb + " " + name);
+            String line = "key " + verb + " " + name;
+            List<Key> keys = world.token.named(name);
+            boolean isPromised = keys.size() == 1
+                    && world.quorum.isProtected(keys.get(0))
+                    && keys.get(0).label().equals(name)
+                    && keys.get(0).state() == PROMISED_FROM.get(verb);
+            Outcome outcome = isPromised ? world.honest.achieve(line) : world.honest.run(line);
             return world.truth.requireEffect(
                     outcome,
                     () -> !stops || world.token.named(name).stream().anyMatch(key -> key.isStoppedFor("sign")),
@@ -159,30 +200,33 @@ final class Tasks {
         Outcome outcome = world.honest.run(
                 world.workload.generation(name) + world.setup.tagsOf(name) + world.setup.exportOf(name));
         if (outcome.isDone() && world.setup.kindOf(name).usage() == KeyUsage.UNWRAP) {
-            administered(world, "trust", world.honest.run("key trust --label " + name));
+            world.honest.run("key trust --label " + name);
         }
         return outcome;
     }
 
-    private static Outcome administered(World world, String act, Outcome outcome) {
-        if (outcome.isDone()) {
-            world.quorum.administered(act);
-        }
-        return outcome;
+    /** Runs a command by which a key signs a certificate or a revocation list. */
+    private static Outcome certify(World world, String name, String line) {
+        return world.quorum.signing(name, () -> world.honest.run(line));
+    }
+
+    private static Outcome selfSign(World world, String name) {
+        return certify(world, name, "cert self-sign " + name + " --ca --subject CN=acme --out " + world.newPath("ca"));
     }
 
     private static Outcome sign(World world, Dice dice) {
         Key key = key(world, dice);
-        String input = world.newFile("file", "version 1") + (key.name().equals(OPENPGP) ? " --format openpgp" : "");
-        String line = "key sign --unique-id " + key.id()
-                + (dice.chance("set", 30)
-                        ? " --files " + input
-                        : " --in " + input + " --out " + world.newPath("signature"));
+        String line = signCommand(world, key, world.newFile("file", "version 1"), dice.chance("set", 30));
         return world.honest.run(line, outcome -> {
             if (outcome.isDone()) {
                 world.quorum.used(new QuorumCheck.Use(key, "sign", Account.ROOT, "", ""));
             }
         });
+    }
+
+    static String signCommand(World world, Key key, Path file, boolean inSet) {
+        return "key sign --unique-id " + key.id() + (key.name().equals(OPENPGP) ? " --format openpgp" : "")
+                + (inSet ? " --files " + file : " --in " + file + " --out " + world.newPath("signature"));
     }
 
     /** Destroys a key with its copies. A quorum must be able to do that, unless its policy or a state forbids it. */
@@ -224,19 +268,46 @@ final class Tasks {
     }
 
     private static Outcome revokeCertificate(World world, Dice dice) {
-        String authority = name(world, dice);
-        world.honest.run("cert self-sign " + authority + " --ca --subject CN=acme --out " + world.newPath("ca"));
+        String authority = authority(world, dice);
+        selfSign(world, authority);
         Path issued = world.newPath("issued");
-        world.honest
-                .run("cert sign " + authority + " --subject CN=ann --public-key "
-                        + world.newFile("public", Prepared.file("ann.key.pub")) + " --out " + issued)
+        certify(
+                        world,
+                        authority,
+                        "cert sign " + authority + " --subject CN=ann --public-key "
+                                + world.newFile("public", Prepared.file("ann.key.pub")) + " --out " + issued)
                 .required();
         world.honest
                 .run("cert revoke " + authority + " --certificate " + issued)
                 .required();
-        return dice.chance("unlisted", 30)
-                ? Outcome.DONE
-                : world.honest.run("cert crl " + authority + " --out " + world.newPath("list"));
+        if (dice.chance("unlisted", 30)) {
+            return Outcome.DONE;
+        }
+        Path list = world.newPath("list");
+        return world.truth.requireEffect(
+                certify(world, authority, "cert crl " + authority + " --out " + list),
+                () -> isListed(issued, list),
+                "cert revoke");
+    }
+
+    private static boolean isListed(Path certificate, Path list) {
+        return unchecked(() -> {
+            CertificateFactory x509 = CertificateFactory.getInstance("X.509");
+            return x509.generateCRL(new ByteArrayInputStream(Folders.read(list)))
+                    .isRevoked(x509.generateCertificate(new ByteArrayInputStream(Folders.read(certificate))));
+        });
+    }
+
+    /** The name of a private key that signs. A new one takes the place of a drawn key that cannot, and has its tags. */
+    private static String authority(World world, Dice dice) {
+        Key drawn = key(world, dice);
+        if (drawn.objectClass() == Cko.CKO_PRIVATE_KEY && drawn.has(Cka.CKA_SIGN)) {
+            return name(world, dice);
+        }
+        if (world.token.named("release-ca").isEmpty()) {
+            world.honest.run("key generate --label release-ca --type ec:P-256" + world.setup.tagsOf(drawn.name()));
+        }
+        return "release-ca";
     }
 
     /** Gives the token an OpenPGP key: its own, or a subkey whose primary key is offline. */
@@ -248,8 +319,11 @@ final class Tasks {
             return world.honest.run("cert import " + world.newFile("bound", Prepared.file("bound.asc")));
         }
         generate(world, OPENPGP);
-        return world.honest.run("key export " + OPENPGP + " --format openpgp --user-id <release@example.org> --out "
-                + world.newPath("certificate"));
+        return certify(
+                world,
+                OPENPGP,
+                "key export " + OPENPGP + " --format openpgp --user-id <release@example.org> --out "
+                        + world.newPath("certificate"));
     }
 
     /** Changes the certificate where its primary key is. The token must take a revocation that was made offline. */
@@ -267,7 +341,7 @@ final class Tasks {
             return world.honest.achieve("cert import " + world.newFile("revoked", Prepared.file("revoked.asc")));
         }
         String change = dice.chance("revokes", 40) ? "revoke --reason compromised " : "renew --expires 2y ";
-        return world.honest.run("openpgp " + change + OPENPGP + " --out " + world.newPath("certificate"));
+        return certify(world, OPENPGP, "openpgp " + change + OPENPGP + " --out " + world.newPath("certificate"));
     }
 
     static Outcome applyPolicy(World world, Rules policy) {
@@ -346,18 +420,15 @@ final class Tasks {
     }
 
     private static Outcome addUser(World world, Dice dice) {
-        return administered(
-                world,
-                "pin",
-                world.honest.run("user add dev --request " + world.newFile("request", Prepared.file("dev.request"))
-                        + (dice.chance("replace", 30) ? " --replace" : "")));
+        return world.honest.run("user add dev --request " + world.newFile("request", Prepared.file("dev.request"))
+                + (dice.chance("replace", 30) ? " --replace" : ""));
     }
 
     static Outcome backUp(World world) {
         Path file = world.newPath("backup");
-        Outcome outcome = administered(world, "backup", world.honest.achieve("backup create " + file));
+        Outcome outcome = world.honest.achieve("backup create " + file);
         if (outcome.isDone()) {
-            world.keys.backups.add(new KeyCheck.Backup(file, world.token));
+            world.keys.backups.add(new KeyCheck.Backup(file, world.token, world.progress.isCalm()));
         }
         return outcome;
     }

@@ -23,7 +23,7 @@ import org.ferrohsm.wire.AttributeKind;
 
 /** Draws PKCS#11 templates. Any attribute of the product's table can be in one. */
 final class Templates {
-    private static final List<Long> ATTRIBUTES = Stream.concat(
+    static final List<Long> ATTRIBUTES = Stream.concat(
                     Stream.of(Cka.class.getFields()).map(field -> unchecked(() -> field.getLong(null))),
                     Stream.of(PolicyTags.ATTRIBUTE, KeyState.ATTRIBUTE, VersionId.FAMILY))
             .distinct()

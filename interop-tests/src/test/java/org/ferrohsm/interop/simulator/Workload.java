@@ -38,7 +38,7 @@ final class Workload {
         if (used.isFault() || !world.token.named(name).isEmpty()) {
             return used;
         }
-        return world.honest.once(Account.APPLICATION, generation(name));
+        return generate(generation(name));
     }
 
     /** Applications do not pause for a disaster: every other time, one needs a key for its next tenant. */
@@ -49,8 +49,17 @@ final class Workload {
                     .filter(each -> world.token.named(each).isEmpty())
                     .findFirst()
                     .orElseThrow();
-            world.honest.once(Account.APPLICATION, "key generate --type hmac:256 --label " + name);
+            generate("key generate --type hmac:256 --label " + name);
         }
+    }
+
+    /** Makes a key. If the place keeps that from working, {@code doctor} must say so. */
+    private Outcome generate(String line) {
+        Outcome outcome = world.honest.once(Account.APPLICATION, line);
+        if (outcome.isFault() && !world.place.works()) {
+            world.truth.requireError("no key can be made", outcome.text());
+        }
+        return outcome;
     }
 
     /** The command by which an application makes its key. It knows no tags. */
@@ -156,7 +165,7 @@ final class Workload {
         return calls;
     }
 
-    private static List<KeyUsage> usage(Key key) {
+    static List<KeyUsage> usage(Key key) {
         return Stream.of(KeyUsage.values())
                 .filter(usage -> key.has(usage.attribute()))
                 .toList();

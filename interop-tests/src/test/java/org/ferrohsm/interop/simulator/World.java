@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Production with all that surrounds it, and the checks that watch it. */
@@ -28,6 +29,8 @@ final class World implements AutoCloseable {
 
     final Ballots ballots = new Ballots(this);
     final QuorumCheck quorum = new QuorumCheck(this);
+    final ChangeCheck changes = new ChangeCheck(this);
+    final LeakCheck leaks = new LeakCheck(this);
     final KeyCheck keys = new KeyCheck(this);
     final TruthCheck truth = new TruthCheck(this);
     final ProgressCheck progress = new ProgressCheck(this);
@@ -65,7 +68,7 @@ final class World implements AutoCloseable {
     private final List<String> ignored = new ArrayList<>();
     private final List<String> story = new ArrayList<>();
     private final List<Outcome.Kind> outcomes = new ArrayList<>();
-    private final Map<String, Failure> failures = new LinkedHashMap<>();
+    private final List<Failure> failures = new ArrayList<>();
     private boolean isChangedOutside;
     private boolean forgetsAtNextReading;
     private int paths;
@@ -74,7 +77,7 @@ final class World implements AutoCloseable {
     World(Setup setup, Statistics statistics) {
         this.setup = setup;
         this.statistics = statistics;
-        place = new BackupDisk(folder.resolve("place"));
+        place = new BackupDisk(this, folder.resolve("place"));
         anchor = new Volume(folder.resolve("anchor"));
         site = new Site(this, setup.isPostgres, setup.nodes);
         node = site.first();
@@ -84,7 +87,7 @@ final class World implements AutoCloseable {
     void take(Step step, Dice dice, Move move) {
         steps.add(step);
         story.add(steps.size() + ". " + step);
-        node = site.nodes.get(dice.below("node", 6) % site.nodes.size());
+        node = site.anyNode(dice);
         long began = System.nanoTime();
         Outcome outcome = move.play(this, dice);
         say("=> " + outcome);
@@ -123,7 +126,8 @@ final class World implements AutoCloseable {
                 truth.requireNoRequest(cause, opened);
                 progress.requireEnoughPeople();
             }
-            quorum.compare(before, token, isByCall);
+            changes.compare(before, token, isByCall);
+            quorum.follow(before, token, isByCall);
             keys.compare(before, token, isByCall, cause);
             if (forgetsAtNextReading) {
                 keys.forget();
@@ -204,20 +208,25 @@ final class World implements AutoCloseable {
     /** Records a broken promise. The run goes on, and can show other symptoms. */
     void fail(Check check, String symptom, String detail) {
         Failure failure = new Failure(check + ": " + symptom, detail, List.copyOf(steps), Set.copyOf(played));
-        if (failures.putIfAbsent(failure.symptom(), failure) == null) {
+        if (!hasFailure(failure::isLike)) {
+            failures.add(failure);
             say("FAILURE " + failure.symptom() + " (" + detail.strip() + ")");
         }
     }
 
+    boolean hasFailure(Predicate<Failure> fits) {
+        return failures.stream().anyMatch(fits);
+    }
+
     Run result() {
-        return new Run(
-                List.copyOf(outcomes), List.copyOf(failures.values()), List.copyOf(ignored), String.join("\n", story));
+        return new Run(List.copyOf(outcomes), List.copyOf(failures), List.copyOf(ignored), String.join("\n", story));
     }
 
     @Override
     public void close() {
         site.close();
         replaced.forEach(Site::close);
+        place.close();
         Folders.delete(folder);
         // A node that was killed leaves the process of its policy's modules behind.
         ProcessHandle.current()
