@@ -194,7 +194,8 @@ public final class HsmHost implements AutoCloseable {
             throw Fault.DEVICE_ERROR.because("the store has disappeared while the daemon was sealed: restore it");
         }
         try {
-            HsmRuntime opened = RuntimeOpener.open(config, source, Machine.clock(), System::nanoTime);
+            Surroundings surroundings = config.surroundings();
+            HsmRuntime opened = RuntimeOpener.open(config, source, surroundings.clock(), surroundings::nanos);
             source.attestedSeal().ifPresent(seal -> {
                 StoreOpener.recordUnsealing(opened, Machine.actor("attestation"), seal);
                 log.accept("opened the seal " + seal);
