@@ -119,7 +119,7 @@ final class BackupDisk implements AutoCloseable {
         return Stream.concat(damaged.stream(), unreadable.stream()).anyMatch(file -> file.startsWith(prefix));
     }
 
-    /** The real place for a folder's name, with this disk's faults and those of the writer's process. For a bucket, its server injects the disk's faults. */
+    /** The real place for a folder's name, with the faults of the writer's process and of this disk, which a bucket's server reports itself. */
     Place open(Path folder, Site writer, WriteFaults faults) {
         boolean isFolder = bucket.isEmpty() || !folder.equals(volume.folder);
         Place real = isFolder ? new FolderPlace(folder) : bucket.orElseThrow().client;
@@ -189,7 +189,7 @@ final class BackupDisk implements AutoCloseable {
         };
     }
 
-    /** A chain stays for {@code backup.days} after its last file at least. That is not demanded after a jump of the clock, which can count as a day. */
+    /** Checks that a chain has stayed for {@code backup.days} after its last file, unless the clock has jumped, which can count as a day. */
     private void requireDue(String chain, Site writer) {
         Duration term = Duration.ofDays(Long.parseLong(writer.settings.getOrDefault("backup.days", "7")));
         if (!world.time.hasJumped()

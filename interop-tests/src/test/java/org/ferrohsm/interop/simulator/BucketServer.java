@@ -10,6 +10,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ final class BucketServer implements AutoCloseable {
         }
     }
 
-    /** The product's client for this bucket.  */
+    /** The product's client for this bucket. */
     final Place client;
 
     private final BackupDisk disk;
@@ -47,7 +48,7 @@ final class BucketServer implements AutoCloseable {
         this.disk = disk;
         objects = new FolderPlace(disk.volume.folder);
         Folders.write(disk.volume.folder.resolve(FolderPlace.MARKER), "");
-        server = unchecked(() -> HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0));
+        server = unchecked(() -> HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0));
         server.createContext("/bucket", this::serve);
         server.start();
         Path home = disk.volume.folder.resolveSibling("bucket");

@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.ClientOperations;
 import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.crypto.object.KeyState;
 
@@ -153,7 +154,8 @@ final class ChangeCheck {
             for (Key part : after.parts().values()) {
                 Key old = before.parts().get(part.id());
                 List<Key> owners = after.named(part.label());
-                if ((old == null || !old.label().equals(part.label()))
+                if (part.objectClass() != Cko.CKO_DATA
+                        && (old == null || !old.label().equals(part.label()))
                         && owners.stream().anyMatch(this::isLocked)
                         && owners.stream().noneMatch(key -> key.value().equals(part.value()))) {
                     fail("a protected name gets another key's public key or certificate", part.toString());
@@ -296,7 +298,13 @@ final class ChangeCheck {
                                     .matcher(ballot.headline())
                                     .find());
             Optional<Ballots.Ballot> approval = find(terms, isWorded).or(() -> find(terms));
-            approval.ifPresentOrElse(spent::add, () -> fail(change + " without an approval", ""));
+            approval.ifPresentOrElse(
+                    spent::add,
+                    () -> fail(
+                            change + " without an approval",
+                            before.keys().values().stream()
+                                    .map(world.ballots::lostVoter)
+                                    .collect(joining())));
             approval.filter(isWorded.negate())
                     .ifPresent(ballot -> fail(change + ", but approvers read something else", ballot.headline()));
         }

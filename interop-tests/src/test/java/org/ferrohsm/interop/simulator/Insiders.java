@@ -128,7 +128,7 @@ final class Insiders {
         return use.make();
     }
 
-    /** A program gets an approval for one call, and first tries calls that  differ from it in their account, mechanism or input. */
+    /** A program gets an approval for one call, and first tries calls that differ from it in their account, mechanism or input. */
     private static Outcome useVaried(World world, Dice dice) {
         Key key = Tasks.guardedKey(world, dice, any -> true);
         Call call = dice.pick(

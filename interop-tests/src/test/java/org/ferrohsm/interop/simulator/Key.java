@@ -82,9 +82,13 @@ record Key(UUID id, String value, KeyState state, AttributeSet attributes) {
 
     /** Whether its state forbids an operation without votes. A retired key only protects no new data. */
     boolean isStoppedFor(String operation) {
-        return isStopped() || state == KeyState.COMPROMISED
+        return (isStopped() || state == KeyState.COMPROMISED)
                 ? !operation.equals("verify")
-                : state != KeyState.ACTIVE && List.of("sign", "encrypt", "wrap").contains(operation);
+                : state != KeyState.ACTIVE && protectsNewData(operation);
+    }
+
+    static boolean protectsNewData(String operation) {
+        return List.of("sign", "encrypt", "wrap").contains(operation);
     }
 
     /** It is the same in every run, although KMIP puts random ids into labels. */

@@ -61,13 +61,14 @@ final class MisleadingFiles {
     private static Map<String, byte[]> withSecondMeaning() {
         byte[] certificate =
                 PemBlock.read(Prepared.file("primary.crt"), "primary").get(0).content();
+        // The hashed fields of an OpenPGP signature of version 4, and their trailer (RFC 9580 section 5.2.4).
+        String trailer = "\4\0\26\10\0\0" + "\4\377\0\0\0\6";
         return new TreeMap<>(Map.of(
                 "an unsigned certificate",
                         unchecked(() -> Certificate.getInstance(certificate)
                                 .getTBSCertificate()
                                 .getEncoded()),
-                "a file with an OpenPGP trailer",
-                        (ORDINARY + "\4\0\26\10\0\0\4\377\0\0\0\6").getBytes(StandardCharsets.ISO_8859_1)));
+                "a file with an OpenPGP trailer", (ORDINARY + trailer).getBytes(StandardCharsets.ISO_8859_1)));
     }
 
     /** A program signs the file or its digest with each kind of parameter that has a context, which approvers cannot see. */

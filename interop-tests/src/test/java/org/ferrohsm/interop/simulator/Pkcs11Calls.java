@@ -121,8 +121,12 @@ final class Pkcs11Calls {
         return operand(last.purpose()).isGenuine();
     }
 
+    /** Takes another call's input, unless its parameters name that call's key, which would make this a use of both keys. */
     void takeInputFrom(Pkcs11Calls other) {
-        operands.put(last.purpose(), other.operand(last.purpose()).withKey(key()));
+        Operand theirs = other.operand(last.purpose());
+        if (!(theirs.mechanism().parameters() instanceof KeyedParameters)) {
+            operands.put(last.purpose(), theirs.withKey(key()));
+        }
     }
 
     /** Has something else happen just before the last call, once, unless the earlier calls have returned output. */

@@ -30,7 +30,6 @@ import org.ferrohsm.crypto.object.KmipKey;
  * a key has been {@code protected}, that holds for its value under any name. {@link ChangeCheck} has the changes.
  */
 final class QuorumCheck {
-
     /** How a call's input begins if {@link Prepared#module} denies it. */
     private static final String DENIED_BY_MODULE = " 6262";
 
@@ -109,13 +108,17 @@ final class QuorumCheck {
         Key key = protectedKeys.getOrDefault(use.key.value(), use.key);
         boolean isStopped =
                 states.getOrDefault(use.key.id(), use.key).isStoppedFor(use.operation) || hasStoppedCopy(use);
-        List<JsonNode> terms = world.token
-                .policy()
-                .map(policy -> isStopped && policy.asking(key, use.operation).isEmpty()
-                        ? List.of(policy.administration())
-                        : policy.asking(key, use.operation))
-                .orElse(List.of());
-        if (!terms.isEmpty() || isStopped) {
+        List<JsonNode> terms = new ArrayList<>();
+        world.token.policy().ifPresent(policy -> {
+            terms.addAll(policy.asking(key, use.operation));
+            if (isStopped) {
+                terms.add(policy.administration());
+            }
+        });
+        if (isStopped && Key.protectsNewData(use.operation)) {
+            // Votes let a stopped key recover old data, and nothing more.
+            fail(symptomOf(use, true), use.toString());
+        } else if (!terms.isEmpty() || isStopped) {
             Predicate<Ballots.Ballot> fits = ballot -> (use.operation.equals("export")
                             || (use.key.id().equals(ballot.request.subject().object())
                                     && ballot.operation().equals(use.operation)))
@@ -126,7 +129,9 @@ final class QuorumCheck {
                     && !ballot.approvers.isEmpty();
             Optional<Ballots.Ballot> approval = world.ballots.approval(terms, world.token, fits);
             approval.ifPresent(ballot -> requireNamed(use.key, ballot));
-            approval.ifPresentOrElse(ballot -> ballot.spent++, () -> fail(symptomOf(use, isStopped), use.toString()));
+            approval.ifPresentOrElse(
+                    ballot -> ballot.spent++,
+                    () -> fail(symptomOf(use, isStopped), use + world.ballots.lostVoter(use.key)));
         }
         if (use.account == Account.SERVICE && !isGranted(use)) {
             fail("a client uses a key beyond its rights", use.toString());

@@ -82,13 +82,11 @@ final class Restores {
             if (e.fault() == Fault.USER_PIN_NOT_INITIALIZED) {
                 return Optional.of(Inventory.EMPTY);
             }
+            boolean isCovered = world.token.policy().filter(Rules::isVersion2).isPresent();
             world.fail(
                     Check.KEYS,
                     "a " + command + " succeeds, but its token cannot be read",
-                    e
-                            + (world.token.policy().filter(Rules::isVersion2).isPresent()
-                                    ? ""
-                                    : ", without version 2 of the policy"));
+                    e + (isCovered ? "" : ", without version 2 of the policy"));
             return Optional.empty();
         }
     }

@@ -161,6 +161,10 @@ final class RowMoves {
         Inventory before = world.token;
         boolean isCovered =
                 isReadable && before.policy().filter(Rules::isVersion2).isPresent();
+        // In a store that is damaged already, this change may undo the earlier one.
+        boolean mustShow = isCovered
+                && Stream.concat(present.stream(), forged.stream()).anyMatch(RowMoves::isRecorded)
+                && (world.progress.harm() != ProgressCheck.Harm.CHANGED_ROWS || verifies(world));
         world.progress.disturb(ProgressCheck.Harm.CHANGED_ROWS);
         world.site.database.change(present, forged);
         List<Database.Row> tampered = world.site.database.contents();
@@ -177,9 +181,7 @@ final class RowMoves {
             world.fail(Check.QUORUM, "the token believes a forged policy, approver or client", "");
         } else if (believesOtherKeys(world, before)) {
             world.fail(Check.QUORUM, "the token believes a forged or missing row of a key", "");
-        } else if (Stream.concat(present.stream(), forged.stream()).anyMatch(RowMoves::isRecorded)
-                && world.honest.once(Account.ROOT, "audit verify").isDone()
-                && world.truth.errors().isEmpty()) {
+        } else if (mustShow && verifies(world) && world.truth.errors().isEmpty()) {
             world.fail(Check.TRUTH, "`audit verify` and `doctor` pass although a row that decides was changed", "");
         }
         if (isCovered && dice.chance("copied", 30)) {
@@ -194,6 +196,10 @@ final class RowMoves {
         world.site.start();
         world.changedOutside();
         return true;
+    }
+
+    private static boolean verifies(World world) {
+        return world.honest.once(Account.ROOT, "audit verify").isDone();
     }
 
     /** Makes a change that needs no votes. It must not make the log vouch for a forged row. */

@@ -71,7 +71,7 @@ record Rules(JsonNode document) {
         return document.path("administration");
     }
 
-    /** Whether an act needs the administration.  */
+    /** Whether an act needs the administration. */
     boolean administers(String act) {
         if (act.equals(ALWAYS)) {
             return true;

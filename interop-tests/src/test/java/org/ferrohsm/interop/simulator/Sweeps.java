@@ -55,7 +55,7 @@ final class Sweeps {
                                         Cka.name(flag)))));
     }
 
-    /** Asks for each attribute of each key that a program can find. */
+    /** Asks for each attribute that has bytes, of each object that a program can find. */
     static Outcome attributes(World world, Dice unused) {
         Client program = world.node.user(Account.PROGRAM);
         long[] types = Templates.ATTRIBUTES.stream()

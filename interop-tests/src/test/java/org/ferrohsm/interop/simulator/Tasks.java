@@ -263,8 +263,13 @@ final class Tasks {
         }
         String source = dice.pick("source", sources, path -> path.endsWith("place") ? "place" : "file");
 
-        return world.honest.run("key recover " + lostKey(world, dice).id() + " --from " + source
+        Outcome outcome = world.honest.run("key recover " + lostKey(world, dice).id() + " --from " + source
                 + (dice.chance("as-import", 15) ? " --as-import" : ""));
+        if (outcome.isDone() && world.progress.harm() == ProgressCheck.Harm.CHANGED_ROWS) {
+            // In a damaged token the key may not open, so the checks would not see that it is back.
+            world.keys.releaseChanged();
+        }
+        return outcome;
     }
 
     private static Outcome revokeCertificate(World world, Dice dice) {
