@@ -210,7 +210,9 @@ final class Client implements Transport {
     private HsmException failure(String row, long code) {
         List<String> reason = call(Call.C_FailureReason, out -> {}, in -> List.of(in.text(), in.text()));
         if (reason.get(0).contains("internal error")) {
-            world.fail(Check.TRUTH, row + " ends with an internal error", reason.get(0));
+            // Any call that waits for the place passes on the error of its sender.
+            String culprit = reason.get(0).contains("cannot back up to") ? "a sender" : row;
+            world.fail(Check.TRUTH, culprit + " ends with an internal error", reason.get(0));
         }
         HsmException failure = ReturnValues.failure(
                 code, reason.get(0), reason.get(1).isEmpty() ? null : UUID.fromString(reason.get(1)));
