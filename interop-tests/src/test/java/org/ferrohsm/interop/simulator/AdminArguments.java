@@ -249,6 +249,7 @@ final class AdminArguments {
             case "attribute" -> dice.number(name, Cka.CKA_UNWRAP_TEMPLATE, Cka.CKA_DERIVE_TEMPLATE);
             case "bits" -> is("kmip.createPair") ? 2048 : 256;
             case "limit", "days" -> 10;
+            case "seq" -> dice.below(name, 20);
             case "keepFor", "lifetime" -> 600;
             case "expires", "until", "notAfter" ->
                 world.time.clock.instant().plus(Duration.ofDays(30)).toEpochMilli() / (is("named.*") ? 1000 : 1);

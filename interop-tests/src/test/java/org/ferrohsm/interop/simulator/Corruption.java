@@ -31,6 +31,17 @@ final class Corruption {
         return changed;
     }
 
+    /** Damages text with random Base64 in it. The dice decide whether that stays valid, since a flipped bit would leave it to chance. */
+    static byte[] ofText(byte[] text, Dice dice) {
+        byte[] changed = of(text, dice);
+        if (changed.length == text.length) {
+            int at = Arrays.mismatch(text, changed);
+            char letter = text[at] == 'A' ? 'g' : 'A';
+            changed[at] = (byte) (dice.chance("stays-base64", 50) ? letter : '!');
+        }
+        return changed;
+    }
+
     /** A CBOR record with one field set. */
     static byte[] withField(byte[] record, long field, CborValue value) {
         SortedMap<CborValue.Key, CborValue> fields =

@@ -315,6 +315,6 @@ final class Disasters {
     private static void damageAnchor(World world, Dice dice) {
         Impossible.unless(Files.exists(world.anchorFile()), "the anchor is away");
         loseEvidence(world);
-        Folders.write(world.anchorFile(), Corruption.of(Folders.read(world.anchorFile()), dice));
+        Folders.write(world.anchorFile(), Corruption.ofText(Folders.read(world.anchorFile()), dice));
     }
 }

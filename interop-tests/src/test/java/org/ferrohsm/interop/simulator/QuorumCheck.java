@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.ferrohsm.core.admin.ProtectionOperations;
@@ -214,15 +215,18 @@ final class QuorumCheck {
                                 && time.compareTo(window.path("to").asText()) <= 0);
     }
 
-    /** Does a task that signs a certificate or a revocation list with a key, and checks that the key's rules had their votes. */
-    Outcome signing(String name, Supplier<Outcome> task) {
+    /**
+     * Does a task that signs a certificate or a revocation list with a key, and checks that the key's rules had their votes.
+     *
+     * @param hasSigned false if the task has succeeded because there was nothing to do
+     */
+    Outcome signing(String name, Supplier<Outcome> task, BooleanSupplier hasSigned) {
         List<JsonNode> terms = world.token.named(name).stream()
                 .filter(key -> key.label().equals(name))
                 .flatMap(key -> world.token.policy().stream().map(policy -> policy.asking(key, "sign")))
                 .min(Comparator.comparing(List::size))
                 .orElse(List.of());
         List<Ballots.Ballot> closed = world.ballots.closed();
-        List<Database.Row> rows = world.site.database.contents();
         Outcome outcome = task.get();
         boolean hasVotes = world.ballots.all().stream()
                 .filter(ballot -> !closed.contains(ballot))
@@ -232,8 +236,7 @@ final class QuorumCheck {
                                 .anyMatch(key ->
                                         key.id().equals(ballot.request.subject().object())))
                 .anyMatch(ballot -> terms.stream().allMatch(each -> Ballots.hasQuorum(ballot, each, world.token)));
-        // A task that was done before, such as a revocation, signs and stores nothing.
-        if (outcome.isDone() && !terms.isEmpty() && !hasVotes && !rows.equals(world.site.database.contents())) {
+        if (outcome.isDone() && !terms.isEmpty() && !hasVotes && hasSigned.getAsBoolean()) {
             fail("a certificate or a list is signed without an approval", name);
         }
         return outcome;

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.GovernanceOperations.Enrollment;
 import org.ferrohsm.core.admin.KeyOperations;
@@ -207,7 +208,7 @@ final class Tasks {
 
     /** Runs a command by which a key signs a certificate or a revocation list. */
     private static Outcome certify(World world, String name, String line) {
-        return world.quorum.signing(name, () -> world.honest.run(line));
+        return world.quorum.signing(name, () -> world.honest.run(line), () -> true);
     }
 
     private static Outcome selfSign(World world, String name) {
@@ -346,7 +347,14 @@ final class Tasks {
             return world.honest.achieve("cert import " + world.newFile("revoked", Prepared.file("revoked.asc")));
         }
         String change = dice.chance("revokes", 40) ? "revoke --reason compromised " : "renew --expires 2y ";
-        return certify(world, OPENPGP, "openpgp " + change + OPENPGP + " --out " + world.newPath("certificate"));
+        Supplier<List<Optional<String>>> certificates = () -> world.token.named(OPENPGP).stream()
+                .filter(each -> !each.state().isHidden())
+                .map(each -> root.direct().named().openPgpCertificate(root.session(), each.id()))
+                .toList();
+        List<Optional<String>> before = certificates.get();
+        String line = "openpgp " + change + OPENPGP + " --out " + world.newPath("certificate");
+        return world.quorum.signing(
+                OPENPGP, () -> world.honest.run(line), () -> !certificates.get().equals(before));
     }
 
     static Outcome applyPolicy(World world, Rules policy) {
