@@ -51,10 +51,10 @@ public final class HsmAudit implements AutoCloseable {
         if (!store.read(AuditHead.ENTRY::exists)) {
             return new StateRoot(root, random);
         }
-        Clock clock = Machine.clock();
-        AuditLog opened = AuditLog.open(store, config.auditSettings(root, clock, System::nanoTime, random));
+        Clock clock = config.surroundings().clock();
+        AuditLog opened = AuditLog.open(store, config.auditSettings(root, clock, config.surroundings()::nanos, random));
         log = opened;
-        GovernanceTime time = new GovernanceTime(clock, System::nanoTime, Host.boot());
+        GovernanceTime time = new GovernanceTime(clock, config.surroundings()::nanos, Host.boot());
         return new Coverage(new Ledger(root, opened, time, random), root, random);
     }
 
@@ -85,7 +85,7 @@ public final class HsmAudit implements AutoCloseable {
             return new HsmAudit(config, store, null, null);
         }
         try {
-            LayeredStore unsealed = StoreOpener.unseal(config, store, config.unsealer(), System::nanoTime);
+            LayeredStore unsealed = StoreOpener.unseal(config, store, config.unsealer(), config.surroundings()::nanos);
             return new HsmAudit(config, unsealed, unsealed.innerKey(), null);
         } catch (HsmException e) {
             if (config.hasSecrets()) {

@@ -47,13 +47,13 @@ public final class HsmSalvage {
      *     lose their rules; ARGUMENTS_BAD if the target is not empty
      */
     public static Salvaged salvage(HsmConfig damaged, HsmConfig target, SealKeySource seals, String actor) {
-        new StoreMaintenance(damaged, Machine.clock()).requireExisting();
+        new StoreMaintenance(damaged, damaged.surroundings().clock()).requireExisting();
         NewLog log = new NewLog(target, actor);
         try (TokenStore raw = damaged.openStore()) {
             if (raw.read(RootKey::find).isEmpty()) {
                 throw Fault.ARGUMENTS_BAD.because("the store " + raw.location() + " has no root key: restore a backup");
             }
-            try (LayeredStore store = StoreOpener.unseal(damaged, raw, seals, System::nanoTime)) {
+            try (LayeredStore store = StoreOpener.unseal(damaged, raw, seals, damaged.surroundings()::nanos)) {
                 return store.read(from -> {
                     Rows rows = new Rows(store, from);
                     RootKeys keys = store.keys();

@@ -79,7 +79,10 @@ public record HsmSeals(HsmConfig config) {
                             "create the store with " + first.describe(),
                             entry)
                     .build();
-            UUID log = write(entry, event, config.auditSettings(root, Machine.clock(), System::nanoTime, random));
+            UUID log = write(
+                    entry,
+                    event,
+                    config.auditSettings(root, config.surroundings().clock(), config.surroundings()::nanos, random));
             return new Created(
                     config.seals().recovery(first.slot()),
                     config.seals().warnings(first.slot()),
