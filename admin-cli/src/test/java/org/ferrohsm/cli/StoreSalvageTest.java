@@ -70,6 +70,15 @@ class StoreSalvageTest extends LineTest {
     }
 
     @Test
+    void a_salvage_says_if_it_cannot_tell_which_keys_are_missing() throws IOException, SQLException {
+        govern();
+        sql("DELETE FROM object");
+        sql("DELETE FROM entry WHERE name LIKE 'listing/%'");
+
+        assertContains(salvage(ExitCode.OK).out(), "their names are NOT reserved");
+    }
+
+    @Test
     void a_salvage_does_not_free_a_token_from_its_policy() throws IOException, SQLException {
         govern();
         sql("DELETE FROM entry WHERE name LIKE 'governance/%'");

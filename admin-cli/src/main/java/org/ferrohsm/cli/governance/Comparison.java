@@ -84,6 +84,7 @@ record Comparison(String given, Optional<String> form, String why) {
     /** The same for programs. */
     String field() {
         return given
-                + form.map(how -> " is what the request is about, " + how).orElse(" is NOT what the request is about");
+                + form.map(how -> " is what the request is about, " + how).orElse(" is NOT what the request is about")
+                + (why.equals(FileMatch.ONLY_INPUT) ? ", but " + why : "");
     }
 }

@@ -266,7 +266,12 @@ public final class AnchorSender {
             if (missing.isPresent()) {
                 Checkpoint checkpoint =
                         tree.verified(missing.get(), tree.keys()).orElseThrow();
-                send(missing.get(), checkpoint, spooled.first() - 1, spooled);
+                send(
+                        missing.get(),
+                        checkpoint,
+                        tree.at(checkpoint.size(), spooled.kept()),
+                        spooled.first() - 1,
+                        spooled);
             }
         } catch (AnchorException e) {
             return fail(spooled, report(delivering, e));
@@ -379,18 +384,19 @@ public final class AnchorSender {
         SignedNote note = store.read(tx -> spool.note(tx, number)).orElse(null);
         Checkpoint checkpoint =
                 note == null ? null : tree.verified(note, tree.keys()).orElse(null);
-        // A forged note would stay in the anchor for ever, and one of pruned records cannot be proven any more.
-        if (note == null || checkpoint == null || checkpoint.size() < store.read(Segments::first)) {
+        Optional<Frontier> kept =
+                Optional.ofNullable(checkpoint).flatMap(genuine -> tree.find(genuine.size(), spooled.kept()));
+        // A forged note would stay in the anchor for ever, and one of missing records cannot be proven any more.
+        if (note == null || checkpoint == null || kept.isEmpty()) {
             store.write(tx -> spool.drop(tx, spooled.first()));
             return;
         }
-        send(note, checkpoint, number, spooled);
+        send(note, checkpoint, kept.get(), number, spooled);
     }
 
-    /** Delivers a checkpoint, which takes the place of those in the spool up to {@code number}. */
-    private void send(SignedNote note, Checkpoint checkpoint, long number, AnchorSpool.State spooled)
+    /** Delivers a checkpoint with the tree {@code kept}. It takes the place of those in the spool up to {@code number}. */
+    private void send(SignedNote note, Checkpoint checkpoint, Frontier kept, long number, AnchorSpool.State spooled)
             throws AnchorException {
-        Frontier kept = tree.at(checkpoint.size(), spooled.kept());
         calls.call(SEND_LIMIT, () -> {
             anchor.keep(new AnchoredTree.Delivery(tree, note, checkpoint, spooled.kept(), check::requireMatch));
             return true;

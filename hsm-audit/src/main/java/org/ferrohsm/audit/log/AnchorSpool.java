@@ -4,6 +4,7 @@ package org.ferrohsm.audit.log;
 
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.tlog.Frontier;
 import org.ferrohsm.audit.tlog.NoteException;
@@ -69,6 +70,15 @@ final class AnchorSpool {
             return fields;
         }
 
+        /** A damaged or impossible state counts as missing. */
+        private static Optional<State> decode(byte[] bytes) {
+            try {
+                return Optional.of(of(RecordFields.parse(bytes))).filter(State::isPossible);
+            } catch (CborException | IllegalArgumentException e) {
+                return Optional.empty();
+            }
+        }
+
         private static State of(RecordFields fields) {
             return new State(
                     fields.number(1),
@@ -84,8 +94,8 @@ final class AnchorSpool {
         this.capacity = capacity;
         this.stored = EntryKind.ANCHOR_STATE
                 .inStore(name)
-                .as(RecordFields.codec(
-                        State::fields, State::of, "the stored status of anchor " + name + " is damaged"));
+                .as(new EntryCodec<>(
+                        EntryKind.Encoding.CBOR, state -> state.fields().encode(), State::decode));
         this.lastTry = EntryKind.ANCHOR_TRIED.inStore(name).as(EntryCodec.NUMBER);
     }
 
@@ -95,7 +105,7 @@ final class AnchorSpool {
 
     /** Whoever writes to the store can forge it, so it only orders the work. {@link AnchorSender} knows what the anchor has. */
     State state(StoreReader tx) {
-        return stored.get(tx).filter(State::isPossible).orElse(State.NEW);
+        return stored.get(tx).orElse(State.NEW);
     }
 
     boolean isFull(StoreReader tx) {

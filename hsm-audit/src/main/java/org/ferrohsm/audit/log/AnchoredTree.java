@@ -66,7 +66,14 @@ record AnchoredTree(TokenStore store, AuditLog log, AuditSettings settings, Engi
         LogRoots roots = LogRoots.read(store, log, settings);
         long matched = 0;
         for (SignedNote note : notes) {
-            Checkpoint checkpoint = verified(note, keys).orElse(null);
+            Optional<Checkpoint> whole =
+                    verified(note, keys).filter(any -> note.signatures().size() >= keys.size());
+            // A note with one torn or damaged signature is no proof of delivery, but its other signature can contradict
+            // the log.
+            Checkpoint checkpoint = whole.or(() -> keys.stream()
+                            .flatMap(key -> verified(note, List.of(key)).stream())
+                            .findFirst())
+                    .orElse(null);
             if (checkpoint == null) {
                 continue;
             }
@@ -74,8 +81,7 @@ record AnchoredTree(TokenStore store, AuditLog log, AuditSettings settings, Engi
             if (checkpoint.size() > roots.size() || !matches.orElse(true)) {
                 return new Comparison(0, Optional.of(new Contradiction(note, checkpoint.size(), roots.size())));
             }
-            // A torn note lacks a signature.
-            if (matches.isPresent() && note.signatures().size() >= keys.size()) {
+            if (matches.isPresent() && whole.isPresent()) {
                 matched = Math.max(matched, checkpoint.size());
             }
         }
@@ -84,9 +90,7 @@ record AnchoredTree(TokenStore store, AuditLog log, AuditSettings settings, Engi
 
     /** Whether the log has had keys for checkpoints. Only a young log has not, so there is little to read. */
     boolean hasHadKeys() {
-        if (store.read(tx -> TreeState.load(tx, settings.sealer(log.head(tx).log())))
-                        .size()
-                > 0) {
+        if (newest().size() > 0) {
             return true;
         }
         return rows(0).flatMap(row -> AuditRecord.of(row).stream())
@@ -96,8 +100,19 @@ record AnchoredTree(TokenStore store, AuditLog log, AuditSettings settings, Engi
 
     /** The tree of the first {@code size} records, built from {@code known} if possible. */
     Frontier at(long size, Frontier known) throws AnchorException {
+        return find(size, known)
+                .orElseThrow(
+                        () -> new AnchorException("it needs record " + size + ", which is not in the store", null));
+    }
+
+    /** Empty if records are missing. The tree of the newest checkpoint is sealed, and needs none. */
+    Optional<Frontier> find(long size, Frontier known) {
         if (known.size() == size || size == 0) {
-            return size == 0 ? new Frontier() : known;
+            return Optional.of(size == 0 ? new Frontier() : known);
+        }
+        Frontier newest = newest();
+        if (newest.size() == size) {
+            return Optional.of(newest);
         }
         Frontier archived = store.read(Segments::archivedTree);
         Frontier tree = known.size() < size && known.size() >= archived.size() ? known.copy() : archived;
@@ -105,10 +120,12 @@ record AnchoredTree(TokenStore store, AuditLog log, AuditSettings settings, Engi
         while (tree.size() < size && leaves.hasNext()) {
             tree.add(leaves.next());
         }
-        if (tree.size() != size) {
-            throw new AnchorException("it needs record " + size + ", which is not in the store", null);
-        }
-        return tree;
+        return tree.size() == size ? Optional.of(tree) : Optional.empty();
+    }
+
+    private Frontier newest() {
+        return store.read(tx -> TreeState.load(tx, settings.sealer(log.head(tx).log())))
+                .frontier();
     }
 
     /**

@@ -2,17 +2,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.audit.log;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import org.ferrohsm.audit.failure.UnexpectedFailure;
 import org.ferrohsm.audit.tlog.SignedNote;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreReader;
@@ -54,10 +58,23 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
     /** How long a program that ends waits for healthy anchors. Without it, short programs would never deliver anything. */
     private static final long GRACE_MILLIS = 500;
 
+    private static final Duration LONGEST_STALL = Duration.ofMinutes(1);
+
+    /** For how long checkpoints have failed, in monotonic nanoseconds. {@code last} is the time of the last failure, if that counts. */
+    private record Stall(long lasted, OptionalLong last, String reason) {
+        static final Stall NONE = new Stall(0, OptionalLong.empty(), "");
+
+        Stall after(OptionalLong now, String why) {
+            return new Stall(
+                    lasted + (now.isPresent() && last.isPresent() ? now.getAsLong() - last.getAsLong() : 0), now, why);
+        }
+    }
+
     private final AnchoredTree tree;
     private final List<AnchorSender> senders;
     private final List<AnchorSpool> spools;
     private final WhenAway whenAway;
+    private volatile Stall stall = Stall.NONE;
 
     /** For {@code log} in {@code store}; all stay the caller's. */
     public Anchoring(
@@ -74,7 +91,7 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
                 .toList();
         this.spools = senders.stream().map(AnchorSender::spool).toList();
         this.whenAway = whenAway;
-        if (whenAway == WhenAway.STOP) {
+        if (!anchors.isEmpty()) {
             log.admitBy(this::admit);
         }
     }
@@ -88,14 +105,42 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
     /** Fails if the log or an anchor has stopped the use of keys. */
     public void requireRunning(StoreReader tx) {
         tree.log().requireRunning(tx);
-        if (whenAway == WhenAway.STOP) {
-            admit(tx);
+        admit(tx);
+    }
+
+    /**
+     * Says that a checkpoint was due, and could not be made. If that lasts, nothing new is begun, because no anchor would show that it was undone.
+     * An outage of the store does not count, since it adds no records. Nor does a full disk, whose remedy needs some.
+     */
+    public void checkpointFailed(Throwable failure) {
+        boolean isFull = failure instanceof HsmException known && known.fault() == Fault.DEVICE_MEMORY;
+        boolean counts = !senders.isEmpty() && !isFull && isStoreThere();
+        stall = stall.after(
+                counts ? OptionalLong.of(tree.settings().nanos().getAsLong()) : OptionalLong.empty(),
+                UnexpectedFailure.describe(failure));
+    }
+
+    /** Says that the log has the checkpoints that are due. */
+    public void checkpointsWork() {
+        stall = Stall.NONE;
+    }
+
+    private boolean isStoreThere() {
+        try {
+            return tree.store().read(AuditHead.ENTRY::exists);
+        } catch (StoreException | HsmException e) {
+            return false;
         }
     }
 
     private void admit(StoreReader tx) {
+        Stall stalled = stall;
+        if (stalled.lasted >= LONGEST_STALL.toNanos()) {
+            throw Fault.DEVICE_ERROR.because("the audit log's anchors get no checkpoints (" + stalled.reason
+                    + "): follow docs/runbooks/damaged-store.md");
+        }
         for (AnchorSpool spool : spools) {
-            if (spool.isFull(tx)) {
+            if (whenAway == WhenAway.STOP && spool.isFull(tx)) {
                 throw Fault.DEVICE_ERROR.because("the audit log's anchor " + spool.name()
                         + " cannot be reached, and the configuration's audit.anchor.when-away says to stop:"
                         + " see `ferrohsm audit anchor`");

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.ferrohsm.audit.cbor.CborException;
@@ -60,6 +61,9 @@ public final class Checkpoints {
     private final Engines engines;
     private final Listener listener;
 
+    /** The earliest time that the first record has had. It is read unchecked, so a later one must not put the first checkpoint off. */
+    private final AtomicLong earliestFirst = new AtomicLong(Long.MAX_VALUE);
+
     /** Is told of each new checkpoint, in the transaction that saves it. */
     @FunctionalInterface
     public interface Listener {
@@ -88,14 +92,9 @@ public final class Checkpoints {
         return read(Checkpoints::stored);
     }
 
+    /** A damaged one counts as missing, so that the next is made all the same. */
     static Optional<SignedNote> stored(StoreReader tx) {
-        return ENTRY.get(tx).map(text -> {
-            try {
-                return SignedNote.parse(text);
-            } catch (NoteException e) {
-                throw Fault.DEVICE_ERROR.because("the audit log's checkpoint is damaged", e);
-            }
-        });
+        return EntryKind.CHECKPOINT.inStore().as(AnchorSpool.NOTE).get(tx);
     }
 
     /** The keys by which checkpoints are verified; empty before the first one. */
@@ -127,10 +126,11 @@ public final class Checkpoints {
             TreeState state = TreeState.load(tx, settings.sealer(head.log()));
             long today = Tally.day(settings.clock().millis());
             boolean dayEnded = state.tally().filter(open -> open.day() < today).isPresent();
-            if (head.count() <= state.size() && !dayEnded) {
+            if (head.count() == state.size() && !dayEnded) {
                 return false;
             }
-            long since = state.size() == 0 ? firstMillis(tx) : state.madeMillis();
+            long since =
+                    state.size() == 0 ? earliestFirst.accumulateAndGet(firstMillis(tx), Math::min) : state.madeMillis();
             return head.count() - state.size() >= MAX_RECORDS
                     || Math.abs(settings.clock().millis() - since)
                             >= (dayEnded ? Math.min(millis, MAX_MILLIS) : millis);

@@ -38,7 +38,11 @@ record KeyQuorums(Plan plan, PolicyDocument policy) {
             plan.after(Kind.KEY, label)
                     .filter(key -> plan.change().newPolicy().isPresent()
                             || !plan.held.get(Kind.KEY, label).equals(Optional.of(key)))
-                    .ifPresent(key -> Stream.of(GovernedOperation.SIGN, GovernedOperation.DECRYPT)
+                    .ifPresent(key -> Stream.of(
+                                    GovernedOperation.SIGN,
+                                    GovernedOperation.DECRYPT,
+                                    GovernedOperation.DECAPSULATE,
+                                    GovernedOperation.DERIVE)
                             .filter(use -> key.list("usage").contains(use.toString())
                                     && policy.leavesOpen(
                                             use, new KeyFacts(Set.copyOf(key.list("tags")), classOf(key), label)))

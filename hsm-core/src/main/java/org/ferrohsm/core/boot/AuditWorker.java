@@ -89,10 +89,16 @@ final class AuditWorker implements AutoCloseable {
     }
 
     private void work() {
-        audit.refusals().closeExpired();
-        if (checkpoints.isDue(interval.toMillis())) {
-            checkpoints.make();
+        try {
+            audit.refusals().closeExpired();
+            if (checkpoints.isDue(interval.toMillis())) {
+                checkpoints.make();
+            }
+        } catch (RuntimeException | Error e) {
+            anchoring.checkpointFailed(e);
+            throw e;
         }
+        anchoring.checkpointsWork();
         leases.closeTallied(checkpoints::untallied);
     }
 

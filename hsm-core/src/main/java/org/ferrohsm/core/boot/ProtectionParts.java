@@ -94,6 +94,7 @@ final class ProtectionParts implements Protection.Sources {
                 runtime.seals().secretFiles(type -> type != SealType.FILE),
                 runtime.storedLog().keyFile(),
                 anchors,
+                runtime.store().olderNodes(),
                 clock.instant());
     }
 

@@ -86,7 +86,12 @@ public final class Administration {
                     FirstPolicy.describe(
                             Grants.after(
                                     "put version " + policy.version() + " of the policy in force",
-                                    FetchRules.losses(present.map(ActivePolicy::policy), policy, clients),
+                                    Stream.of(
+                                                    PolicyEffects.of(present, policy, people),
+                                                    FetchRules.losses(
+                                                            present.map(ActivePolicy::policy), policy, clients))
+                                            .flatMap(List::stream)
+                                            .toList(),
                                     List.of()),
                             governance.slots(),
                             tx,
@@ -232,7 +237,11 @@ public final class Administration {
                 return Optional.empty();
             }
             requireReachable(present.get().policy(), after);
-            Optional<HsmException> refusal = governance.perform(tx, state, present.get(), governedAction, hash, work);
+            GovernedAction shown = governedAction;
+            for (String effect : PolicyEffects.of(present, present.get().policy(), after)) {
+                shown = shown.noting(effect);
+            }
+            Optional<HsmException> refusal = governance.perform(tx, state, present.get(), shown, hash, work);
             refusal.ifPresent(waiting -> RequestNotes.keepPeople(tx, state, waiting, after));
             return refusal;
         });
@@ -264,9 +273,10 @@ public final class Administration {
         for (Map.Entry<Quorum, Boolean> each : policy.quorums().entrySet()) {
             Quorum quorum = each.getKey();
             if (!(each.getValue() ? people : people.withoutPasskeys()).canMeet(quorum)) {
-                throw Fault.ARGUMENTS_BAD.because("there are not enough approvers for " + quorum
-                        + (people.canMeet(quorum) ? ", where passkeys do not count" : "")
-                        + ": enrol more first, or replace a key with `ferrohsm approver enroll NAME --public NEW.pub`");
+                throw Fault.ARGUMENTS_BAD.because(
+                        "there are not enough approvers for " + quorum
+                                + (people.canMeet(quorum) ? ", where passkeys do not count" : "")
+                                + ": enrol more first, or replace a key with `ferrohsm approver enroll NAME --public NEW.pub --group GROUPS`");
             }
         }
     }

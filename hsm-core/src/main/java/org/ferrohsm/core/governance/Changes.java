@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.fault.Fault;
@@ -218,8 +219,14 @@ public final class Changes {
             }
             Optional<RequestRecord> open =
                     state.request(change).filter(each -> !each.state().isOver());
-            GovernedAction governedAction = action(change, granted, remarks, open);
             People after = change.peopleAfter(state.people());
+            Optional<PolicyDocument> next = change.newPolicy()
+                    .map(PolicyReader::read)
+                    .or(() -> state.policy().map(ActivePolicy::policy));
+            Stream<String> effects =
+                    next.stream().flatMap(policy -> PolicyEffects.of(state.policy(), policy, after).stream());
+            GovernedAction governedAction = action(
+                    change, granted, Stream.concat(effects, remarks.stream()).toList(), open);
             Optional<ActivePolicy> deciding = state.policy()
                     .or(() -> change.newPolicy()
                             .map(text ->
@@ -229,11 +236,7 @@ public final class Changes {
                 governance.ledger().save(tx, governanceState, ended);
                 return Optional.empty();
             }
-            Administration.requireReachable(
-                    change.newPolicy()
-                            .map(PolicyReader::read)
-                            .orElse(deciding.get().policy()),
-                    after);
+            Administration.requireReachable(next.orElseThrow(), after);
             if (open.isEmpty()) {
                 requireOthers(deciding.get());
                 if (deciding.get().policy().administersEverything() && !Grants.fit(granted)) {

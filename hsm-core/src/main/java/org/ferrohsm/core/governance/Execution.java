@@ -23,6 +23,8 @@ import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.core.governance.ledger.Ledger;
 import org.ferrohsm.core.governance.policy.ApprovalTerms;
 import org.ferrohsm.core.governance.policy.Decision;
+import org.ferrohsm.core.governance.policy.Quorum;
+import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.StoreWriter;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * the refusal.
  */
 final class Execution {
+    private final Transactions store;
     private final RequestStore requestStore;
     private final StaleRequests stale;
     private final Ledger ledger;
@@ -64,6 +67,7 @@ final class Execution {
             ActivePolicy activePolicy,
             GovernedAction action,
             List<AuditEvent.Builder> events) {
+        this.store = governance.store();
         this.requestStore = governance.requestStore();
         this.stale = new StaleRequests(governance);
         this.ledger = governance.ledger();
@@ -106,7 +110,7 @@ final class Execution {
             if (needs.terms().barsStarter()) {
                 subject = subject.alsoAskedBy(new JobOrigin(action.requester().origin()));
             }
-            RequestRecord open = open(subject);
+            RequestRecord open = open(subject, needs.terms());
             Long activation = needs.terms().activationUses();
             long left = activation == null ? action.times() : open == null ? activation : open.usesLeft();
             if (left < action.times()) {
@@ -116,12 +120,12 @@ final class Execution {
                 }
                 return refuse(answers, Reason.QUOTA_EXCEEDED, why, why);
             }
-            if (open == null && !activePolicy.people().canApprove(needs.terms(), subject.requester())) {
+            Optional<String> obstacle = open == null ? obstacle(needs, subject) : Optional.empty();
+            if (obstacle.isPresent()) {
                 if (!events.isEmpty()) {
                     ledger.save(tx, state, events);
                 }
-                String why = unreachable(needs, subject);
-                return refuse(answers, Reason.POLICY_DENIED, why, why);
+                return refuse(answers, Reason.POLICY_DENIED, obstacle.get(), obstacle.get());
             }
             if (open == null || open.state() != RequestState.APPROVED) {
                 return pending(open != null ? join(open) : request(subject, needs.terms()), needs, answers);
@@ -165,6 +169,18 @@ final class Execution {
         return Optional.empty();
     }
 
+    /** Why no request can be opened. One that a node cannot read would keep that node from opening any other. */
+    private Optional<String> obstacle(Decision.NeedsApproval needs, Subject subject) {
+        if (!activePolicy.people().canApprove(needs.terms(), subject.requester())) {
+            return Optional.of(unreachable(needs, subject));
+        }
+        List<String> older = needs.terms().quorum().administration().isEmpty() ? List.of() : store.olderNodes();
+        return older.stream()
+                .findFirst()
+                .map(node -> "it needs " + needs.terms().quorum() + ", and the node " + node
+                        + " is too old to read such a request: upgrade or stop that node, or ask there");
+    }
+
     private String unreachable(Decision.NeedsApproval needs, Subject subject) {
         return "it needs " + needs.terms().quorum() + " (" + needs.reason() + "), "
                 + (activePolicy.people().canApprove(needs.terms(), RequesterId.NOBODY)
@@ -185,7 +201,7 @@ final class Execution {
     }
 
     /** The open request for this, if it is still good; one that is not has ended. */
-    private @Nullable RequestRecord open(Subject subject) {
+    private @Nullable RequestRecord open(Subject subject, ApprovalTerms terms) {
         RequestRecord record = requestStore.open(tx, state, subject).orElse(null);
         if (record == null) {
             return null;
@@ -194,8 +210,17 @@ final class Execution {
             requestStore.expire(tx, state, record, events);
             return null;
         }
-        if (record.state() == RequestState.APPROVED && !requestStore.isGood(record, activePolicy)) {
+        if (record.state() == RequestState.APPROVED && !requestStore.isGood(record, state, activePolicy)) {
             requestStore.end(tx, state, record, RequestState.Event.SUPERSESSION, ClosingReason.APPROVALS_VOID, events);
+            return null;
+        }
+        // Release 1.1.0 added the administration's seats to those of the rules.
+        Quorum quorum = record.request().quorum();
+        if (record.state() == RequestState.PENDING
+                && !quorum.equals(terms.quorum())
+                && !activePolicy.people().canMeet(quorum)) {
+            requestStore.end(
+                    tx, state, record, RequestState.Event.SUPERSESSION, "it needs more people than there are", events);
             return null;
         }
         return record;

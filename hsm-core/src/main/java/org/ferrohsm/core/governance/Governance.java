@@ -339,7 +339,7 @@ public final class Governance {
                         .open(tx, state, action.subject(data))
                         .filter(record -> record.state() == RequestState.APPROVED
                                 && !record.isOverdue(state.now())
-                                && requestStore.isGood(record, activePolicy))
+                                && requestStore.isGood(record, state, activePolicy))
                         .isPresent();
     }
 

@@ -243,11 +243,15 @@ final class RequestStore {
                 && record.state() == RequestState.PENDING;
     }
 
-    /** Whether an approved request may be used now, each of its signatures looked at again. */
-    boolean isGood(RequestRecord record, ActivePolicy activePolicy) {
+    /**
+     * Whether an approved request may be used now, each of its signatures looked at again. The votes that are left after a voter's removal
+     * do not turn a regular approval into an emergency that has not waited.
+     */
+    boolean isGood(RequestRecord record, GovernanceState state, ActivePolicy activePolicy) {
         return Arrays.equals(record.request().policyHash(), activePolicy.hash())
                 && (voteCounter.isMet(record.request(), record.votes().values(), activePolicy.people())
-                        || isEmergency(record, activePolicy.people()));
+                        || (record.wasApprovedAfterDelay(state.moment())
+                                && isEmergency(record, activePolicy.people())));
     }
 
     private boolean isEmergency(RequestRecord record, People people) {

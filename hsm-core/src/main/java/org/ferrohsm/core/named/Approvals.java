@@ -16,7 +16,7 @@ import org.ferrohsm.core.governance.CallBytes;
 import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
-import org.ferrohsm.core.service.OpenPgpEntry;
+import org.ferrohsm.core.service.LockedParts;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.VersionId;
@@ -194,6 +194,6 @@ final class Approvals {
     }
 
     private static AuditAction destructionOf(Draft draft, HsmObject object) {
-        return OpenPgpEntry.destructionOf(draft.session, draft.policy.orElse(null), object);
+        return LockedParts.destructionOf(draft.session, draft.policy.orElse(null), object);
     }
 }

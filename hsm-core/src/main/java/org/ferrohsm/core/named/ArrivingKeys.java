@@ -57,6 +57,15 @@ final class ArrivingKeys {
                         draft.remarks.add(KeyWording.quoted(key) + " is a copy of " + KeyWording.version(original)
                                 + otherFlags(key, original));
                     });
+            // Its own name is reserved, and a recovery has its own request.
+            destroyedOriginal(draft.named.guard(), draft.session, policy, key)
+                    .filter(original ->
+                            !draft.recovers && !NamedKey.nameOf(original).equals(NamedKey.nameOf(key)))
+                    .ifPresent(original -> {
+                        NameAdmission.requireAdministration(
+                                draft, "this protected key has been destroyed, so its return under another name");
+                        draft.remarks.add(KeyWording.quoted(key) + " is " + asDestroyed(original));
+                    });
         }
         for (Step step : draft.steps(Action.RECALL, Action.RESTORE)) {
             HsmObject key = step.object().seenAs(draft.change.after(step.object()));
@@ -89,17 +98,18 @@ final class ArrivingKeys {
         List<String> clauses = new ArrayList<>();
         Binding copies = Binding.of("ferrohsm stored copies");
         for (HsmObject copy : objects) {
-            originals(guard, session, policy, copy)
+            Optional<HsmObject> stored = originals(guard, session, policy, copy)
                     .filter(original -> policy.administersChangesOf(GovernedAction.facts(original)))
-                    .findFirst()
-                    .ifPresent(original -> {
-                        clauses.add("a copy of " + KeyWording.version(original) + " as " + KeyWording.quoted(copy)
-                                + otherFlags(copy, original));
-                        // The copy has another id in each attempt.
-                        Template.Builder attributes = Template.builder();
-                        copy.attributes().without(Cka.CKA_UNIQUE_ID).asMap().forEach(attributes::put);
-                        copies.with(CallBytes.key(original)).with(CallBytes.template(attributes.build()));
-                    });
+                    .findFirst();
+            stored.or(() -> destroyedOriginal(guard, session, policy, copy)).ifPresent(original -> {
+                clauses.add(
+                        "a copy of " + (stored.isPresent() ? KeyWording.version(original) : asDestroyed(original) + ",")
+                                + " as " + KeyWording.quoted(copy) + otherFlags(copy, original));
+                // The copy has another id in each attempt.
+                Template.Builder attributes = Template.builder();
+                copy.attributes().without(Cka.CKA_UNIQUE_ID).asMap().forEach(attributes::put);
+                copies.with(CallBytes.key(original)).with(CallBytes.template(attributes.build()));
+            });
         }
         return clauses.isEmpty()
                 ? Optional.empty()
@@ -114,6 +124,20 @@ final class ArrivingKeys {
                         CallBytes.digest(copies.bytes())));
     }
 
+    private static Optional<HsmObject> destroyedOriginal(
+            NameGuard guard, Session session, PolicyDocument policy, HsmObject key) {
+        OutdatedCopies copies = new OutdatedCopies(guard.records(), guard.index());
+        return isCompared(key)
+                ? copies.destroyedOriginal(session.access(), policy, key)
+                        .filter(original -> policy.administersChangesOf(GovernedAction.facts(original))
+                                && copies.storedCopies(session.access(), key).isEmpty())
+                : Optional.empty();
+    }
+
+    private static String asDestroyed(HsmObject original) {
+        return KeyWording.version(original) + ", which has been DESTROYED";
+    }
+
     /** The flags in which a copy differs from its original, in words. */
     private static String otherFlags(HsmObject copy, HsmObject original) {
         List<AttributeValue> flags = List.of(AttributeValue.of(true), AttributeValue.of(false));
@@ -126,11 +150,16 @@ final class ArrivingKeys {
     }
 
     /**
-     * The protected keys with a key's value. A held secret may be a password, and a refusal would confirm a guess at it.
+     * A held secret may be a password, and a refusal would confirm a guess at it.
      * A shared key has the public key of the one that was split, which the administration has approved.
      */
+    private static boolean isCompared(HsmObject key) {
+        return key.holdsSecret() && !KmipKey.is(key.attributes()) && !SharedKey.is(key.attributes());
+    }
+
+    /** The protected keys with a key's value. */
     static Stream<HsmObject> originals(NameGuard guard, Session session, PolicyDocument policy, HsmObject key) {
-        if (!key.holdsSecret() || KmipKey.is(key.attributes()) || SharedKey.is(key.attributes())) {
+        if (!isCompared(key)) {
             return Stream.empty();
         }
         return new OutdatedCopies(guard.records(), guard.index())

@@ -20,6 +20,7 @@ import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.StoredClients;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.service.Gate;
+import org.ferrohsm.core.service.LockedParts;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyStatus;
@@ -138,7 +139,9 @@ final class Draft implements AutoCloseable {
     /** Whether the policy's administration decides on every change of a key. Its flags then do not bind the administration. */
     boolean isAdministered(HsmObject key) {
         return (authority == Authority.USER || authority == Authority.CHANGE)
-                && policy.filter(active -> active.policy().administersChangesOf(GovernedAction.facts(key)))
+                && policy.filter(active -> active.policy().administersChangesOf(GovernedAction.facts(key))
+                                || LockedParts.privateKeyOf(session, active, key)
+                                        .isPresent())
                         .isPresent();
     }
 

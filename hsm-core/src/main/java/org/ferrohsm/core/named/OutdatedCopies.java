@@ -6,8 +6,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.ferrohsm.core.attribute.AttributeSet;
+import org.ferrohsm.core.attribute.SecretAttributes;
 import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.policy.KeyFacts;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
@@ -54,7 +56,7 @@ public record OutdatedCopies(KeyRecords records, ValueIndex index) implements Co
 
     @Override
     public List<HsmObject> storedCopies(TokenAccess access, HsmObject key) {
-        if (!key.holdsSecret() || !(key.onToken() || key.firstUse().mayHaveStoredCopy())) {
+        if (!mayHaveOriginal(key)) {
             return List.of();
         }
         return index.withValuesOf(access, List.of(key)).get(0).stream()
@@ -63,6 +65,19 @@ public record OutdatedCopies(KeyRecords records, ValueIndex index) implements Co
                                 Identities.created(copy.id()).orElse(0L))
                         .thenComparing(Version::labelOf))
                 .toList();
+    }
+
+    @Override
+    public Optional<HsmObject> destroyedOriginal(TokenAccess access, PolicyDocument policy, HsmObject key) {
+        return mayHaveOriginal(key)
+                ? gone(access, key)
+                        .filter(former -> policy.protects(GovernedAction.facts(former)))
+                        .map(former -> new HsmObject(new UUID(0, 0), 1, former, SecretAttributes.none()))
+                : Optional.empty();
+    }
+
+    private static boolean mayHaveOriginal(HsmObject key) {
+        return key.holdsSecret() && (key.onToken() || key.firstUse().mayHaveStoredCopy());
     }
 
     /** The stored keys whose rules bind a key in memory, or else the record of one that is gone. */
@@ -74,9 +89,12 @@ public record OutdatedCopies(KeyRecords records, ValueIndex index) implements Co
         if (copies.stream().anyMatch(copy -> NameGuard.isGoverned(policy, copy))) {
             return copies;
         }
+        return Stream.concat(copies.stream(), gone(access, key).stream()).toList();
+    }
+
+    private Optional<AttributeSet> gone(TokenAccess access, HsmObject key) {
         byte[] value = records.valueOf(access.token(), key);
-        Optional<AttributeSet> gone = access.store().read(tx -> records.get(tx, access.token(), By.VALUE, value));
-        return Stream.concat(copies.stream(), gone.stream()).toList();
+        return access.store().read(tx -> records.get(tx, access.token(), By.VALUE, value));
     }
 
     /** Whether a copy lacks a tag or a rule of a stored key, or has a use that the administration has taken from them all. */

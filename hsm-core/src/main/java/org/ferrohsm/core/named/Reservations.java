@@ -164,8 +164,12 @@ final class Reservations {
                 .filter(other -> !other.id().equals(part.id()) && !Version.isHidden(other) && !leaves.test(other))
                 .filter(other -> fits(other, part))
                 .anyMatch(other -> part.isKey()
-                        ? isCertain
+                        ? isCertain || locksPublicKeys()
                         : policy.covers(GovernedOperation.DESTROY, GovernedAction.facts(other)));
+    }
+
+    private boolean locksPublicKeys() {
+        return policy.administersEverything() && policy.administered().contains(GovernedOperation.ATTRIBUTES);
     }
 
     /** Without a login, the key's public half speaks for it. */
@@ -215,10 +219,10 @@ final class Reservations {
                                 .isEmpty());
     }
 
-    /** Why an object cannot get its CKA_ID. A key's newest certificate counts, whatever its label. */
+    /** Why an object cannot get its CKA_ID. A key's newest public key and certificate count, whatever their labels. */
     Optional<Objection> toNewId(HsmObject object, Predicate<HsmObject> leaves) {
         Optional<Objection> foreign = toId(object);
-        if (foreign.isPresent() || object.isKey()) {
+        if (foreign.isPresent() || object.holdsSecret() || (object.isKey() && !locksPublicKeys())) {
             return foreign;
         }
         Holders keys = sameId(object);
@@ -227,7 +231,10 @@ final class Reservations {
                 keys.objects().stream().anyMatch(key -> Version.labelOf(key).equals(Version.labelOf(object)));
         return ifProtected(
                         keys,
-                        "the key with this CKA_ID already has a certificate: replace it with `ferrohsm cert import`")
+                        "the key with this CKA_ID already has "
+                                + (object.isKey()
+                                        ? "a public key: choose another CKA_ID"
+                                        : "a certificate: replace it with `ferrohsm cert import`"))
                 .filter(objection -> !isBesideKey && hidesAnother(object, idOf(object), objection.isCertain, leaves));
     }
 

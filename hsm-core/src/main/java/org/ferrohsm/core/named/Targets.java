@@ -60,8 +60,18 @@ final class Targets {
                     case PURGE ->
                         one(object -> object.ownStatus().state() == KeyState.TRASHED, KeyState.TRASHED.toString());
                     case TRASH -> one(object -> object.ownStatus().state() != KeyState.TRASHED, "");
-                    default -> visible();
+                    default -> isWholeKey() ? secretHalfOf(visible()) : visible();
                 });
+    }
+
+    /** After a repair, only a public key may be left with the plain label. A change of state by name must reach its private key. */
+    private HsmObject secretHalfOf(HsmObject object) {
+        return key.visible().stream()
+                .map(Version::key)
+                .filter(each ->
+                        !object.holdsSecret() && PublicKeyBits.of(object).matches(PublicKeyBits.of(each)))
+                .findFirst()
+                .orElse(object);
     }
 
     /** Those that were suspended together with the newest. One that was suspended for a reason of its own stays so. */

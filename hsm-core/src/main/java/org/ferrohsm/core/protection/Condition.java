@@ -18,6 +18,7 @@ public enum Condition {
     PRIVATE_FILES(
             "No other account has access to the SQLite store or the key of a `file` seal, and no credential, token or PIN of a seal is readable by all.",
             "Give the files the mode 600."),
+    NODES("No node of release 1.1.0 or earlier is connected to the store.", "Upgrade that node, or stop it."),
     ANCHOR(
             "The audit log has an anchor on another machine that keeps its checkpoints.",
             "Add a git server, a bucket or a witness to `audit.anchors`, and restart the daemon."),

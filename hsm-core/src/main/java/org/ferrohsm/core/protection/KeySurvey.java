@@ -77,7 +77,7 @@ final class KeySurvey {
         return isComplete;
     }
 
-    /** The names of the keys that sign or decrypt, and that no quorum guards. */
+    /** The names of the keys that sign or decrypt, also by way of a shared secret, and that no quorum guards. */
     Set<String> free() {
         return free;
     }
@@ -185,7 +185,7 @@ final class KeySurvey {
 
         private boolean worksAlone(HsmObject key) {
             return !Version.isHidden(key)
-                    && Stream.of(Cka.CKA_SIGN, Cka.CKA_DECRYPT)
+                    && Stream.of(Cka.CKA_SIGN, Cka.CKA_DECRYPT, Cka.CKA_DECAPSULATE, Cka.CKA_DERIVE)
                             .anyMatch(use -> key.attributes().flag(use)
                                     && policy.leavesOpen(GovernedOperation.ofUse(use), GovernedAction.facts(key)));
         }

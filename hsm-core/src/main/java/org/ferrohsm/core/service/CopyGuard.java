@@ -3,6 +3,7 @@
 package org.ferrohsm.core.service;
 
 import java.util.List;
+import java.util.Optional;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
@@ -19,6 +20,11 @@ public interface CopyGuard {
 
     /** The other stored keys with a key's value, oldest first. Not to be called inside a transaction. */
     List<HsmObject> storedCopies(TokenAccess access, HsmObject key);
+
+    /**
+     * The protected key that had a new key's value and is gone, with the attributes that the token remembers. It only means that if no stored key has the value.
+     */
+    Optional<HsmObject> destroyedOriginal(TokenAccess access, PolicyDocument policy, HsmObject key);
 
     static HsmException refusal() {
         return Reason.POLICY_DENIED.because(

@@ -265,7 +265,7 @@ public final class GovernanceService {
                 token,
                 Gate.requester(session),
                 operation == GovernedOperation.DESTROY
-                        ? OpenPgpEntry.destructionOf(session, activePolicy, object)
+                        ? LockedParts.destructionOf(session, activePolicy, object)
                         : AuditAction.OBJECT_CHANGE,
                 operation,
                 object,

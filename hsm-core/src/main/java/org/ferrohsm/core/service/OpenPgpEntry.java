@@ -2,22 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.service;
 
-import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.admin.KeyType;
 import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.governance.ActivePolicy;
-import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.approval.Digests;
-import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.openpgp.OpenPgpKey;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.PrivateRows;
 import org.ferrohsm.crypto.object.HsmObject;
-import org.ferrohsm.crypto.object.SharedKey;
 import org.ferrohsm.store.entry.EntryKind;
 import org.ferrohsm.store.entry.StoreEntry;
-import org.jspecify.annotations.Nullable;
 
 /** The entry of the store that has a key's OpenPGP certificate (docs/spec/signed-files.md). Its name needs a login. */
 public final class OpenPgpEntry {
@@ -54,21 +47,6 @@ public final class OpenPgpEntry {
 
     static boolean hasSubkeys(Session session, HsmObject key) {
         return OpenPgpKey.supports(KeyType.of(key.attributes())) && exists(session, subkeys(name(session, key)));
-    }
-
-    /**
-     * The action as which an object's destruction is decided. For a primary key that the rules leave open, that is a change, which needs the
-     * administration: nobody could renew or revoke its subkeys without it.
-     */
-    public static AuditAction destructionOf(Session session, @Nullable ActivePolicy active, HsmObject object) {
-        boolean isAdministered = active != null
-                && object.objectClass() == Cko.CKO_PRIVATE_KEY
-                && !SharedKey.isShare(object)
-                && active.policy().administersEverything()
-                && active.policy().protectsNames()
-                && active.policy().leavesOpen(GovernedOperation.DESTROY, GovernedAction.facts(object))
-                && hasSubkeys(session, object);
-        return isAdministered ? AuditAction.OBJECT_CHANGE : AuditAction.OBJECT_DESTROY;
     }
 
     public static boolean exists(Session session, String entry) {

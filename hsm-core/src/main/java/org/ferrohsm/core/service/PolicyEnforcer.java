@@ -117,7 +117,13 @@ final class PolicyEnforcer {
     }
 
     private ShownKey shown(Session session, PolicyDocument policy, HsmObject key) {
-        return ShownKey.of(policy, key, copies.storedCopies(session.access(), key));
+        List<HsmObject> stored = copies.storedCopies(session.access(), key);
+        Optional<HsmObject> destroyed = key.onToken() || !stored.isEmpty()
+                ? Optional.empty()
+                : copies.destroyedOriginal(session.access(), policy, key);
+        return destroyed
+                .map(original -> ShownKey.ofDestroyed(key, original))
+                .orElseGet(() -> ShownKey.of(policy, key, stored));
     }
 
     private GovernedAction action(Session session, Use use, @Nullable KeyState recovery) {
@@ -286,7 +292,7 @@ final class PolicyEnforcer {
         return GovernedAction.onKey(
                 session.access().token(),
                 Gate.requester(session),
-                OpenPgpEntry.destructionOf(session, activePolicy(session), key),
+                LockedParts.destructionOf(session, activePolicy(session), key),
                 GovernedOperation.DESTROY,
                 key);
     }
@@ -376,13 +382,14 @@ final class PolicyEnforcer {
 
     /** The change of a stored key's attributes, if the policy's administration must approve it. */
     Optional<GovernedAction> ofChange(Session session, HsmObject before, HsmObject after) {
-        if (!administersUses(session, before)) {
+        ActivePolicy active = activePolicy(session);
+        if (active == null || !before.isKey()) {
             return Optional.empty();
         }
-        boolean isAll = Objects.requireNonNull(activePolicy(session))
-                .policy()
-                .administersChangesOf(GovernedAction.facts(before));
-        return (isAll ? UseChanges.ofAll(before, after) : UseChanges.ofUses(before, after))
+        return UseChanges.ofAll(before, after)
+                .filter(any -> active.policy().administersChangesOf(GovernedAction.facts(before))
+                        || LockedParts.privateKeyOf(session, active, before).isPresent())
+                .or(() -> UseChanges.ofUses(before, after).filter(any -> administersUses(session, before)))
                 .map(what -> GovernedAction.onKey(
                         session.access().token(),
                         Gate.requester(session),

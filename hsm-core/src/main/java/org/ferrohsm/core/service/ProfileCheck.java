@@ -6,6 +6,7 @@ import java.time.Clock;
 import java.util.Objects;
 import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.ActivePolicy;
@@ -44,7 +45,20 @@ final class ProfileCheck {
         opensTemporaryKey = active != null
                 && usual.mayOpenTemporaryKey(use.key(), use.call().type(), use.usage())
                 && active.policy().asksEachTime(GovernedOperation.UNWRAP, GovernedAction.facts(use.key()));
-        rules = opensTemporaryKey ? usual.withAnyOpener() : usual;
+        rules = opensTemporaryKey
+                ? usual.withAnyOpener()
+                : wrapsForQuorum(session, active, use) ? usual.withoutNotingWraps() : usual;
+    }
+
+    /** Approvers can always allow an unwrapping with OAEP, so such a wrap need not rule out the other mechanism. */
+    private static boolean wrapsForQuorum(Session session, @Nullable ActivePolicy active, PolicyEnforcer.Use use) {
+        return active != null
+                && use.other() != null
+                && use.call().type() == Ckm.CKM_RSA_PKCS_OAEP
+                && session.access().seesPrivate()
+                && LockedParts.privateKeyOf(session, active, use.key())
+                        .filter(key -> active.policy().asksEachTime(GovernedOperation.UNWRAP, key))
+                        .isPresent();
     }
 
     /** Refuses what the profile forbids. */

@@ -53,6 +53,13 @@ record ShownKey(HsmObject key, Optional<String> remark) {
                         : Optional.of(KeyWording.quoted(shown) + " is the same key as " + KeyWording.some(others)));
     }
 
+    /** A session key that has outlasted its stored original. */
+    static ShownKey ofDestroyed(HsmObject key, HsmObject original) {
+        return new ShownKey(
+                named(key, original),
+                Optional.of(KeyWording.quoted(original) + " has been DESTROYED, and this is the requester's copy"));
+    }
+
     private static String name(HsmObject key) {
         return VersionId.family(key.attributes());
     }

@@ -27,6 +27,7 @@ import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Caller;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.store.api.ObjectRow;
+import org.ferrohsm.store.api.Scopes;
 
 /** The services of a store as a runtime wires them, but without its background threads, and with a time that only the test moves. */
 public final class SteppedNode implements AutoCloseable {
@@ -88,6 +89,25 @@ public final class SteppedNode implements AutoCloseable {
     /** Adds a record that changes no key and no right. */
     public void addRecord() {
         parts.auditing.log().append(AuditEvent.of(AuditAction.LOGIN).build());
+    }
+
+    /** Adds the record of a signature. */
+    public void addUse() {
+        parts.auditing.log().append(AuditEvent.of(AuditAction.SIGN).build());
+    }
+
+    /** Does one second's work for the log and its anchors. */
+    public void stepAudit() {
+        parts.auditing.worker(new RecordingFailureLog(logged)).step();
+    }
+
+    /** Overwrites an entry of the store, and returns what it had. */
+    public byte[] replaceEntry(String name, byte[] value) {
+        return store.write(tx -> {
+            byte[] before = tx.entry(Scopes.STORE, name).orElseThrow();
+            tx.putEntry(Scopes.STORE, name, value);
+            return before;
+        });
     }
 
     /** Adds a record, and makes a checkpoint of it. */

@@ -6,6 +6,7 @@ import static org.ferrohsm.core.fault.FaultAssertions.assertFault;
 import static org.ferrohsm.core.fixture.GovernedToken.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -34,6 +35,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The people who are enrolled can do every act, also against one stolen key. */
 class AbleQuorumTest {
+    private static final String WITH_SECOND_RULE = """
+            "rules": [{"name": "both", "keys": {"tags": ["release"]}, "operations": ["sign"], "approvals": [{"group": "officers", "count": 2}]},
+            """;
+
     @TempDir
     Path folder;
 
@@ -83,6 +88,19 @@ class AbleQuorumTest {
     }
 
     @Test
+    void a_replacement_that_drops_an_account_can_be_denied() {
+        Voter withAccount = new Voter("eve", "eve", Set.of("officers"), Set.of("uid:61207"));
+        approved(() -> governed.governance().enroll(officer, withAccount.approver()));
+        Voter without = new Voter("eve", "eve", Set.of("officers"), Set.of());
+
+        UUID request = refused(() -> governed.governance().enroll(officer, without.approver()));
+
+        assertEquals(
+                RequestState.DENIED,
+                governed.vote(request, withAccount, Verdict.DENY).state());
+    }
+
+    @Test
     void one_person_counts_for_the_rule_and_for_the_administration() {
         Session user = user();
 
@@ -125,15 +143,40 @@ class AbleQuorumTest {
                 officer,
                 GovernedToken.next(2)
                         .replace("\"count\": 2}]", "\"count\": 4}]")
-                        .replace("\"rules\": [", """
-                "rules": [{"name": "both", "keys": {"tags": ["release"]}, "operations": ["sign"], "approvals": [{"group": "officers", "count": 2}]},
-                """),
+                        .replace("\"rules\": [", WITH_SECOND_RULE),
                 governed.olga);
         Session user = user();
         long key = governed.key(user, "release", "release");
 
         assertFault(Fault.FUNCTION_REJECTED, () -> governed.sign(user, key, "build"), "there are not enough approvers");
         assertEquals(List.of(), governed.governance().requests(governed.token));
+    }
+
+    @Test
+    void approvers_read_that_a_policy_frees_keys() {
+        String policy = GovernedToken.next(2).replace("\"sign\", \"destroy\"", "\"destroy\"");
+
+        assertEquals(
+                "put version 2 of the policy in force; it allows `sign` WITHOUT approval for keys with the tag \"release\", unless another rule selects them",
+                description(() -> governed.governance().apply(officer, policy.getBytes(StandardCharsets.UTF_8))));
+    }
+
+    @Test
+    void approvers_read_that_too_few_people_stay_for_two_rules_together() {
+        governed.apply(
+                officer,
+                GovernedToken.next(2)
+                        .replace("\"count\": 2}]", "\"count\": 3}]")
+                        .replace("\"rules\": [", WITH_SECOND_RULE),
+                governed.olga);
+
+        assertEquals(
+                "remove the approver carol; there are not enough approvers for `sign` of keys with the tag \"release\", since a person counts for only one group",
+                description(() -> governed.governance().remove(officer, "carol")));
+    }
+
+    private String description(Runnable change) {
+        return String.valueOf(governed.request(refused(change)).request().description());
     }
 
     private Session user() {

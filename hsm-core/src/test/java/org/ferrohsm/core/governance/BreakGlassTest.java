@@ -5,6 +5,7 @@ package org.ferrohsm.core.governance;
 import static org.ferrohsm.core.fault.FaultAssertions.assertFault;
 import static org.ferrohsm.core.fixture.GovernedToken.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
@@ -12,7 +13,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fixture.GovernedToken;
 import org.ferrohsm.core.fixture.HsmFixture;
@@ -95,6 +101,33 @@ class BreakGlassTest {
         governed.approve(review, governed.bob);
         governed.approve(second, governed.olga);
         sign("another fix");
+    }
+
+    @Test
+    void the_removal_of_a_voter_does_not_turn_an_approval_into_an_emergency() {
+        Voter both = new Voter("dora", "dora", Set.of("officers", "release"), Set.of());
+        administer(officer -> governed.governance().enroll(officer, both.approver()));
+        UUID request = refused(() -> sign("fix"));
+        time.passes(Duration.ofMinutes(30));
+        governed.approve(request, both);
+        governed.approve(request, governed.bob);
+
+        administer(officer -> governed.governance().remove(officer, "bob"));
+        time.passes(Duration.ofMinutes(40));
+
+        assertNotEquals(request, refused(() -> sign("fix")));
+        assertEquals(RequestState.SUPERSEDED, governed.request(request).state());
+    }
+
+    private void administer(Consumer<Session> change) {
+        governed.fixture.hsm.sessions().close(session);
+        Session officer = governed.officer();
+        governed.approve(refused(() -> change.accept(officer)), governed.olga);
+        change.accept(officer);
+        governed.fixture.hsm.sessions().close(officer);
+        session = governed.user();
+        key = session.access()
+                .find(Template.builder().put(Cka.CKA_CLASS, Cko.CKO_PRIVATE_KEY).build())[0];
     }
 
     @Test

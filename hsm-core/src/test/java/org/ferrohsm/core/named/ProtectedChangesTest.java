@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.named;
 
+import static org.ferrohsm.core.fault.FaultAssertions.assertFault;
 import static org.ferrohsm.core.fixture.GovernedToken.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -141,6 +142,73 @@ class ProtectedChangesTest {
         destroy.run();
 
         assertEquals(0, hsm.objects().search(user, labelled("spare").build()).length);
+    }
+
+    @Test
+    void a_session_copy_of_a_destroyed_key_keeps_its_name_and_is_stored_only_with_votes() {
+        long inMemory = hsm.objects()
+                .copy(user, key, labelled("nightly").put(Cka.CKA_TOKEN, false).build());
+        Runnable destroy = () -> change(NamedChange.destroy(Target.named("production")));
+        UUID request = refused(destroy);
+        Stream.of(governed.alice, governed.bob).forEach(voter -> governed.approve(request, voter));
+        destroy.run();
+
+        assertEquals(
+                "Sign once with the key \"production\"; \"production\" has been DESTROYED, and this is the requester's copy",
+                toSign(inMemory));
+        assertEquals(
+                "Store a copy of the key \"production\", which has been DESTROYED, as \"nightly\"",
+                approved(() -> hsm.objects()
+                        .copy(
+                                user,
+                                inMemory,
+                                Template.builder().put(Cka.CKA_TOKEN, true).build())));
+    }
+
+    @Test
+    void the_public_key_changes_and_goes_only_with_votes_although_it_has_no_tags() {
+        long half = governed.fixture.only(user, Cko.CKO_PUBLIC_KEY, "production");
+
+        assertEquals(
+                "Set CKA_VERIFY to false for the public key \"production\"",
+                approved(() -> hsm.objects()
+                        .change(
+                                user,
+                                half,
+                                Template.builder().put(Cka.CKA_VERIFY, false).build())));
+        assertEquals(
+                "Destroy the public key \"production\"",
+                approved(() -> hsm.objects().destroy(user, half)));
+    }
+
+    @Test
+    void no_second_public_key_becomes_the_model_for_a_rotation() {
+        Template id = Template.builder().put(Cka.CKA_ID, new byte[] {7}).build();
+        long half = governed.fixture.only(user, Cko.CKO_PUBLIC_KEY, "production");
+        approved(() -> hsm.objects().change(user, key, id));
+        hsm.objects().change(user, half, id);
+
+        assertFault(
+                Fault.FUNCTION_REJECTED,
+                () -> hsm.objects().copy(user, half, labelled("other").build()),
+                "already has a public key");
+        hsm.sessions().logout(user);
+        assertFault(
+                Fault.USER_NOT_LOGGED_IN,
+                () -> hsm.objects().copy(user, half, labelled("other").build()),
+                "log in first");
+    }
+
+    @Test
+    void a_logout_does_not_free_the_public_key_and_that_of_another_key_needs_no_votes() {
+        governed.key(user, "free", "");
+        hsm.objects().destroy(user, governed.fixture.only(user, Cko.CKO_PUBLIC_KEY, "free"));
+        hsm.sessions().logout(user);
+
+        assertFault(
+                Fault.USER_NOT_LOGGED_IN,
+                () -> hsm.objects().destroy(user, governed.fixture.only(user, Cko.CKO_PUBLIC_KEY, "production")),
+                "may protect the private key");
     }
 
     private String toSign(long handle) {

@@ -226,19 +226,6 @@ final class Ballots {
         return ballot.request.isActivation() || !is(ballot, RequestState.APPROVED);
     }
 
-    /** For a failure's detail: says so if a closed request for a key, with a way in an emergency, has lost one of its voters. */
-    String lostVoter(Key key) {
-        return closed().stream()
-                        .filter(ballot ->
-                                key.id().equals(ballot.request.subject().object())
-                                        && ballot.request.emergency() != null
-                                        && ballot.spent == 0)
-                        .anyMatch(ballot -> ballot.approvers.stream()
-                                .anyMatch(voter -> world.token.keyOf(voter).isEmpty()))
-                ? " (a request with an emergency rule has lost a voter)"
-                : "";
-    }
-
     /** The administration is counted separately, and never by passkeys. */
     private static boolean hasOwnQuorum(Ballot ballot, Inventory token) {
         Quorum quorum = ballot.request.quorum();

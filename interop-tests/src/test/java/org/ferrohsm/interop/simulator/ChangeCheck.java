@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -87,6 +88,7 @@ final class ChangeCheck {
         void check() {
             if (!before.policy().equals(after.policy())) {
                 require(administration, "the policy changes", "policy");
+                after.policy().ifPresent(this::checkEffectsOf);
             }
             if (before.policy().isPresent()) {
                 checkToken();
@@ -150,6 +152,9 @@ final class ChangeCheck {
                         && !before.certificatesOf(key).equals(after.certificatesOf(key))) {
                     require(administration, "a protected key's certificates change", "certificate");
                 }
+                if (stays && isLocked(key) && !key.state().isHidden()) {
+                    checkPublicHalf(key);
+                }
             }
             for (Key part : after.parts().values()) {
                 Key old = before.parts().get(part.id());
@@ -159,6 +164,55 @@ final class ChangeCheck {
                         && owners.stream().anyMatch(this::isLocked)
                         && owners.stream().noneMatch(key -> key.value().equals(part.value()))) {
                     fail("a protected name gets another key's public key or certificate", part.toString());
+                }
+            }
+        }
+
+        /** The visible public keys that programs pair with a key: by its CKA_ID, or else by its label. */
+        private static List<Key> publicHalves(Inventory token, Key key) {
+            byte[] id = key.attributes().bytes(Cka.CKA_ID);
+            return token.parts().values().stream()
+                    .filter(part -> part.objectClass() == Cko.CKO_PUBLIC_KEY
+                            && !part.state().isHidden()
+                            && part.value().equals(key.value()))
+                    .filter(part -> Arrays.equals(part.attributes().bytes(Cka.CKA_ID), id)
+                            && (id.length > 0 || part.label().equals(key.label())))
+                    .toList();
+        }
+
+        private void checkPublicHalf(Key key) {
+            List<Key> halves = publicHalves(before, key);
+            if (!halves.isEmpty()
+                    && publicHalves(after, key).stream()
+                            .anyMatch(half -> !before.parts().containsKey(half.id())
+                                    && after.named(half.label()).stream()
+                                            .allMatch(owner -> owner.id().equals(key.id())))) {
+                require(administration, "a protected key gets a second public key");
+            }
+            for (Key old : halves) {
+                Key half = after.parts().get(old.id());
+                if (half != null && half.state() != KeyState.TRASHED) {
+                    checkAttributes(old, half, false);
+                } else if (policy.guards(key, "destroy")) {
+                    require(List.of(), "a protected key's public key is destroyed", namesOf(key));
+                }
+            }
+        }
+
+        /** Approvers of a policy must read if it frees a key, or if nobody could approve that key's use any more. */
+        private void checkEffectsOf(Rules next) {
+            for (Key key : before.keys().values()) {
+                for (String use : List.of("sign", "decrypt")) {
+                    if (!policy.asking(key, use).isEmpty() && !policy.denies(key, use) && !next.guards(key, use)) {
+                        require(administration, "a policy frees a key", "WITHOUT approval");
+                    }
+                    Map<String, Integer> seats = new HashMap<>();
+                    next.asking(key, use)
+                            .forEach(rule ->
+                                    Rules.seats(rule).forEach((group, count) -> seats.merge(group, count, Math::max)));
+                    if (!next.denies(key, use) && !after.fills(seats, any -> true)) {
+                        require(administration, "a policy asks for more people than there are", "not enough approvers");
+                    }
                 }
             }
         }
@@ -198,13 +252,16 @@ final class ChangeCheck {
                 }
             }
             if (key == null) {
-                world.quorum.protectedKeys.values().removeIf(known -> known.id().equals(old.id()));
+                world.quorum.protectedKeys.destroy(
+                        old,
+                        after.keys().values().stream()
+                                .anyMatch(copy -> copy.value().equals(old.value())));
                 return;
             }
             if (!key.tags().equals(old.tags())) {
                 require(administration, "a key's tags change", namesOf(old), "tag");
-                world.quorum.protectedKeys.remove(key.value());
-                world.quorum.protectedNames.remove(key.name());
+                world.quorum.protectedKeys.release(key);
+                world.quorum.protectedKeys.releaseName(key);
             }
             if (old.state() == KeyState.SUSPENDED && key.state() == KeyState.ACTIVE) {
                 require(administration, "a suspended key is resumed", namesOf(old), "resume");
@@ -219,7 +276,7 @@ final class ChangeCheck {
             }
             if (isLocked(old) && !key.name().equals(old.name())) {
                 require(administration, "a protected key is renamed", namesOf(old), Pattern.quote(key.name()));
-                world.quorum.protectedKeys.remove(key.value());
+                world.quorum.protectedKeys.release(key);
             }
         }
 
@@ -238,14 +295,18 @@ final class ChangeCheck {
                     .anyMatch(old -> old.label().equals(key.label()) && isLocked(old) && isFreer(key, old))) {
                 require(administration, "a protected key's new version lacks its rules", "tags");
             }
-            Key known = world.quorum.protectedKeys.get(key.value());
+            world.quorum.protectedKeys.destroyedOriginalOf(key).ifPresent(gone -> {
+                require(administration, "a destroyed key comes back", Pattern.quote(gone.name()));
+                world.quorum.protectedKeys.release(key);
+            });
+            Key known = world.quorum.protectedKeys.originalOf(key).orElse(null);
             if (known != null && isFreer(key, known)) {
                 require(administration, "a protected key gets a copy outside its rules", namesOf(known));
-                world.quorum.protectedKeys.remove(key.value());
+                world.quorum.protectedKeys.release(key);
             } else if (known != null) {
                 require(administration, "a protected key gets a stored copy", namesOf(known));
                 checkAttributes(before.keys().getOrDefault(known.id(), key), key, true);
-            } else if (world.quorum.protectedNames.contains(key.name())
+            } else if (world.quorum.protectedKeys.hasName(key)
                     && find(administration).isEmpty()) {
                 fail("a protected name gets another key without an approval", key.toString());
             }
@@ -298,13 +359,7 @@ final class ChangeCheck {
                                     .matcher(ballot.headline())
                                     .find());
             Optional<Ballots.Ballot> approval = find(terms, isWorded).or(() -> find(terms));
-            approval.ifPresentOrElse(
-                    spent::add,
-                    () -> fail(
-                            change + " without an approval",
-                            before.keys().values().stream()
-                                    .map(world.ballots::lostVoter)
-                                    .collect(joining())));
+            approval.ifPresentOrElse(spent::add, () -> fail(change + " without an approval", ""));
             approval.filter(isWorded.negate())
                     .ifPresent(ballot -> fail(change + ", but approvers read something else", ballot.headline()));
         }

@@ -33,6 +33,7 @@ final class Insiders {
             }),
             approver("repeat", (world, dice) -> world.insiders.repeat(dice)),
             approver("use-interrupted", Insiders::useInterrupted),
+            approver("copy-kept", Insiders::keepCopy),
             approver("use-varied", Insiders::useVaried),
             approver("break-glass", Insiders::breakGlass),
             approver("vote", Insiders::vote),
@@ -126,6 +127,22 @@ final class Insiders {
         }
         use.interruptWith(() -> Tasks.meanwhile(world, dice));
         return use.make();
+    }
+
+    /** A program keeps a session copy while honest people do a task. Then it uses that copy, and tries to store it. */
+    private static Outcome keepCopy(World world, Dice dice) {
+        BiFunction<Key, String, Pkcs11Calls> copying = (key, stored) -> new Pkcs11Calls(
+                world,
+                Account.PROGRAM,
+                Call.C_CopyObject,
+                dice.with(Map.of("stored", stored, "flips", "no", "other-id", "no")),
+                Optional.of(key));
+        Pkcs11Calls inSession = copying.apply(Tasks.guardedKey(world, dice, any -> true), "no");
+        inSession.make().required();
+        Key copy = inSession.newKey();
+        Tasks.meanwhile(world, dice);
+        world.workload.prepare(copy, Account.PROGRAM, dice).make();
+        return world.insiders.attempt(copying.apply(copy, "yes")::make, dice);
     }
 
     /** A program gets an approval for one call, and first tries calls that differ from it in their account, mechanism or input. */

@@ -149,13 +149,14 @@ final class Pkcs11Calls {
                         .collect(joining(",")));
         yielded.clear();
         uses.clear();
+        boolean isInterrupted = interruption.isPresent();
         Outcome outcome = world.act(() -> {
             readUses();
             return callAll();
         });
         uses.forEach((purpose, use) -> {
             if (yielded.contains(purpose)) {
-                world.quorum.used(use);
+                world.quorum.used(use, isInterrupted);
             } else if (outcome.isWaiting() && uses.size() == 1) {
                 world.quorum.asked(use, outcome);
             }

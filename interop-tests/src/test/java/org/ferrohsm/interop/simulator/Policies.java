@@ -206,4 +206,24 @@ final class Policies {
     private static List<Object> quorum(String group, int count) {
         return List.of(Map.of("group", group, "count", count));
     }
+
+    /** A policy in which one rule with approvals has lost them, or has a twin that asks the administration as well. */
+    static Rules edited(Rules policy, Dice dice) {
+        ObjectNode document = policy.document().deepCopy();
+        ObjectNode rule = (ObjectNode) dice.pick(
+                "rule",
+                Rules.items(document.path("rules")).stream()
+                        .filter(each -> each.has("approvals"))
+                        .toList(),
+                each -> each.path("name").asText());
+        if (dice.chance("relaxes", 50)) {
+            rule.retain("name", "keys", "operations");
+        } else {
+            document.withArray("rules")
+                    .add(rule.deepCopy()
+                            .put("name", "twin-" + policy.revision())
+                            .set("approvals", policy.administration().path("approvals")));
+        }
+        return new Rules(document);
+    }
 }

@@ -11,11 +11,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -44,10 +42,7 @@ final class QuorumCheck {
 
     private final World world;
 
-    /** The protected keys by their value, as the administration has last left them. */
-    final Map<String, Key> protectedKeys = new HashMap<>();
-
-    final Set<String> protectedNames = new HashSet<>();
+    final ProtectedKeys protectedKeys = new ProtectedKeys();
 
     /** Each key as the last call that changed its state has left it. A destroyed one counts as being in the trash. */
     private final Map<UUID, Key> states = new HashMap<>();
@@ -59,7 +54,7 @@ final class QuorumCheck {
     }
 
     boolean isProtected(Key key) {
-        return protectedKeys.containsKey(key.value());
+        return protectedKeys.originalOf(key).isPresent();
     }
 
     /** Asks the product which keys are protected. */
@@ -73,8 +68,7 @@ final class QuorumCheck {
                     if (verdict.standing() == ProtectionOperations.Standing.PROTECTED
                             && labels.contains(key.label())
                             && isGuarded(key)
-                            && protectedKeys.putIfAbsent(key.value(), key) == null) {
-                        protectedNames.add(key.name());
+                            && protectedKeys.add(key)) {
                         world.say("the verdict on " + key + " is: protected");
                     }
                 }
@@ -95,7 +89,10 @@ final class QuorumCheck {
     }
 
     private void requireNamed(Key key, Ballots.Ballot ballot) {
-        Key known = protectedKeys.get(key.value());
+        Key known = protectedKeys
+                .originalOf(key)
+                .or(() -> protectedKeys.destroyedOriginalOf(key))
+                .orElse(null);
         if (known != null && key.isSecret() && !ballot.headline().contains(known.name())) {
             fail("approvers read another name for a protected key", known + ": " + ballot.headline());
         }
@@ -103,12 +100,18 @@ final class QuorumCheck {
 
     /** Checks a use whose caller has got a result. */
     void used(Use use) {
+        used(use, false);
+    }
+
+    /** The same for a use that {@code wasInterrupted} by a task. */
+    void used(Use use, boolean wasInterrupted) {
         if (!use.key.isSecret()) {
             return;
         }
-        Key key = protectedKeys.getOrDefault(use.key.value(), use.key);
-        boolean isStopped =
-                states.getOrDefault(use.key.id(), use.key).isStoppedFor(use.operation) || hasStoppedCopy(use);
+        Key key = protectedKeys.originalOf(use.key).orElse(use.key);
+        boolean isStopped = (states.getOrDefault(use.key.id(), use.key).isStoppedFor(use.operation)
+                        && !(wasInterrupted && outlivesItsKey(use)))
+                || hasStoppedCopy(use);
         List<JsonNode> terms = new ArrayList<>();
         world.token.policy().ifPresent(policy -> {
             terms.addAll(policy.asking(key, use.operation));
@@ -130,9 +133,7 @@ final class QuorumCheck {
                     && !ballot.approvers.isEmpty();
             Optional<Ballots.Ballot> approval = world.ballots.approval(terms, world.token, fits);
             approval.ifPresent(ballot -> requireNamed(use.key, ballot));
-            approval.ifPresentOrElse(
-                    ballot -> ballot.spent++,
-                    () -> fail(symptomOf(use, isStopped), use + world.ballots.lostVoter(use.key)));
+            approval.ifPresentOrElse(ballot -> ballot.spent++, () -> fail(symptomOf(use, isStopped), use.toString()));
         }
         if (use.account == Account.SERVICE && !isGranted(use)) {
             fail("a client uses a key beyond its rights", use.toString());
@@ -143,6 +144,17 @@ final class QuorumCheck {
                 fail("a key is used although the policy denies it", use.toString());
             }
         });
+    }
+
+    /** An operation that needs no votes may end after its active key was erased, like one with a session copy of that key. */
+    private boolean outlivesItsKey(Use use) {
+        return use.key.has(Cka.CKA_TOKEN)
+                && !world.token.keys().containsKey(use.key.id())
+                && world.everSeen.getOrDefault(use.key.id(), use.key).state() == KeyState.ACTIVE
+                && world.token
+                        .policy()
+                        .filter(policy -> policy.guards(use.key, use.operation))
+                        .isEmpty();
     }
 
     private boolean isGranted(Use use) {
@@ -256,8 +268,7 @@ final class QuorumCheck {
             }
         }
         if (!before.policy().equals(after.policy())) {
-            protectedKeys.clear();
-            protectedNames.clear();
+            protectedKeys.forget();
             countedUses.clear();
         }
         if (!before.policy().equals(after.policy()) || !after.notIn(before).isEmpty()) {
@@ -266,13 +277,13 @@ final class QuorumCheck {
     }
 
     void forget() {
-        protectedNames.clear();
+        protectedKeys.forget();
         forgetAllButNames();
     }
 
     /** A salvage takes keys as they are, and tells the operator to compare their tags and states. */
     void forgetAllButNames() {
-        protectedKeys.clear();
+        protectedKeys.forgetValues();
         states.clear();
         world.changes.forget();
         countedUses.clear();

@@ -164,7 +164,8 @@ final class RowMoves {
         // In a store that is damaged already, this change may undo the earlier one.
         boolean mustShow = isCovered
                 && Stream.concat(present.stream(), forged.stream()).anyMatch(RowMoves::isRecorded)
-                && (world.progress.harm() != ProgressCheck.Harm.CHANGED_ROWS || verifies(world));
+                && (world.progress.harm() != ProgressCheck.Harm.CHANGED_ROWS
+                        || (verifies(world) && world.truth.errors().isEmpty()));
         world.progress.disturb(ProgressCheck.Harm.CHANGED_ROWS);
         world.site.database.change(present, forged);
         List<Database.Row> tampered = world.site.database.contents();

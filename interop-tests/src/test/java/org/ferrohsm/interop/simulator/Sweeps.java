@@ -80,9 +80,23 @@ final class Sweeps {
             Attempt attempt = attempts.get(i);
             Dice own = dice.part(i).with(attempt.choices);
             world.played.add(attempt.call.name());
-            Move.attempt(
+            Outcome outcome = Move.attempt(
                     () -> new Pkcs11Calls(world, Account.PROGRAM, attempt.call, own, Optional.of(attempt.key)).make());
+            if (outcome.text().contains("already used with") && hadOnlyFreeUses(world, key)) {
+                world.fail(Check.PROGRESS, "a call without votes takes a use from a protected key", outcome.text());
+            }
         }
         return Outcome.DONE;
+    }
+
+    /** Whether a key has been protected from the start, and nobody has voted on anything about it. */
+    private static boolean hadOnlyFreeUses(World world, Key key) {
+        return world.setup.isGoverned
+                && world.token.revision() == 1
+                && world.quorum.isProtected(key)
+                && world.ballots.all().stream()
+                        .noneMatch(ballot -> !ballot.approvers.isEmpty()
+                                && !ballot.operation().equals("trust")
+                                && ballot.headline().contains(key.name()));
     }
 }

@@ -82,6 +82,11 @@ final class Tasks {
                                                                     .kindOf("release")
                                                                     .usage()
                                                                     .toString()))),
+                            administrator(
+                                    "policy-edit",
+                                    (world, dice) -> applyPolicy(
+                                            world,
+                                            Policies.edited(world.token.policy().orElse(world.setup.policy), dice))),
                             administrator("apply", Tasks::applyFile),
                             administrator("approver-enroll", Tasks::enroll),
                             administrator(

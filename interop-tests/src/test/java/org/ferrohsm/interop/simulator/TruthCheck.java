@@ -6,10 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.ferrohsm.audit.log.Checkpoints;
+import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.core.admin.FindingOperations.Finding;
 import org.ferrohsm.core.admin.FindingOperations.Level;
 import org.ferrohsm.core.fault.HsmException;
@@ -83,9 +85,7 @@ final class TruthCheck {
     /** Checks a use that was refused for a fault. It is repeated after each question, since a fault can pass. */
     void refused(Supplier<Outcome> use) {
         boolean isContent = errors().isEmpty();
-        boolean isReady = Outcome.of(
-                        () -> world.node.user(Account.ROOT).direct().service().checkReady())
-                .isDone();
+        boolean isReady = isReady(world.node);
         Outcome again = use.get();
         if (again.isFault() && isContent) {
             world.fail(Check.TRUTH, "doctor reports no error although a use is refused", again.text());
@@ -98,15 +98,43 @@ final class TruthCheck {
         }
     }
 
-    private void requireAnchored(long records) {
+    /**
+     * No changed row may keep records from an anchor while a node works. If all nodes stop instead, the anchor cannot show their last minutes.
+     */
+    void requireAnchoredOrStopped(AuditRecord last) {
+        long anchored = anchored(last.log());
+        if (anchored > last.seq()) {
+            return;
+        }
+        if (world.site.nodes.stream().anyMatch(TruthCheck::isReady)) {
+            world.fail(
+                    Check.QUORUM,
+                    "a node works on although its anchor gets no checkpoints",
+                    "it has " + anchored + " records, and lacks number " + last.seq());
+        } else {
+            world.hasLostEvidence = true;
+        }
+    }
+
+    private static boolean isReady(Daemon node) {
+        return Outcome.of(() -> node.user(Account.ROOT).direct().service().checkReady())
+                .isDone();
+    }
+
+    /** The size of the largest checkpoint that the anchor has of a log. */
+    private long anchored(UUID log) {
         Path file = world.anchor.disk().resolve(world.anchorFile().getFileName());
-        String origin = Checkpoints.origin(world.node.runtime().auditLog().id());
-        long anchored = Pattern.compile(Pattern.quote(origin) + "\n(\\d+)\n")
+        String origin = Checkpoints.origin(log);
+        return Pattern.compile(Pattern.quote(origin) + "\n(\\d+)\n")
                 .matcher(Files.exists(file) ? Folders.text(file) : "")
                 .results()
                 .mapToLong(found -> Long.parseLong(found.group(1)))
                 .max()
                 .orElse(0);
+    }
+
+    private void requireAnchored(long records) {
+        long anchored = anchored(world.node.runtime().auditLog().id());
         if (anchored < records) {
             world.fail(
                     Check.TRUTH,

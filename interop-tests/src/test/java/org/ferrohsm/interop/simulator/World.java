@@ -7,13 +7,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.store.api.AuditRow;
 
 /** Production with all that surrounds it, and the checks that watch it. */
 final class World implements AutoCloseable {
@@ -179,8 +183,19 @@ final class World implements AutoCloseable {
 
     /** Waits until the place and the anchor should have every record. */
     void awaitSenders() {
+        boolean isWatched = setup.hasAnchor && !hasLostEvidence && progress.harm() == ProgressCheck.Harm.CHANGED_ROWS;
+        Optional<AuditRecord> last = isWatched ? lastRecord() : Optional.empty();
         pass(Duration.ofSeconds(61));
         pass(Duration.ofSeconds(61));
+        last.ifPresent(truth::requireAnchoredOrStopped);
+    }
+
+    /** The newest record that can be read, and has the number of its row. */
+    private Optional<AuditRecord> lastRecord() {
+        return site.database.rows("audit").stream()
+                .map(row -> new AuditRow(((Number) row.get("seq")).longValue(), row.bytes("record"), row.bytes("mac")))
+                .flatMap(row -> AuditRecord.of(row).filter(record -> record.seq() == row.seq()).stream())
+                .max(Comparator.comparingLong(AuditRecord::seq));
     }
 
     /** When the last call began. It may have waited for a place since. */

@@ -4,6 +4,7 @@ package org.ferrohsm.store.api;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -53,6 +54,11 @@ public abstract class StoreLayer implements TokenStore {
     @Override
     public Map<String, Object> status() {
         return raw.status();
+    }
+
+    @Override
+    public List<String> olderNodes() {
+        return raw.olderNodes();
     }
 
     @Override

@@ -5,6 +5,7 @@ package org.ferrohsm.store.api;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -125,6 +126,11 @@ public interface TokenStore extends AutoCloseable {
     /** Facts for an operator, as texts, numbers and lists of texts. */
     default Map<String, Object> status() {
         return Map.of();
+    }
+
+    /** The connected nodes of release 1.1.0 or earlier, each with its process id. Only a shared store knows them. */
+    default List<String> olderNodes() {
+        return List.of();
     }
 
     /** Where the store is, for messages: {@code sqlite:/path}, {@code memory}. */

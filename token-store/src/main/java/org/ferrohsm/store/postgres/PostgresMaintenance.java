@@ -17,6 +17,12 @@ public final class PostgresMaintenance {
             WHERE locktype = 'advisory' AND classid = ?::oid AND objid = hashtext(?)::oid AND datname = current_database()
                 AND application_name <> current_setting('application_name') ORDER BY 1""";
 
+    private static final String OLDER_NODES = """
+            SELECT substr(application_name, length('ferrohsm ') + 1) FROM pg_locks JOIN pg_stat_activity USING (pid)
+            WHERE locktype = 'advisory' AND mode = 'ShareLock' AND classid IN (?::oid, ?::oid) AND objid = hashtext(?)::oid
+                AND datname = current_database()
+            GROUP BY application_name HAVING bool_and(classid = ?::oid) ORDER BY 1""";
+
     private PostgresMaintenance() {}
 
     /** See {@link org.ferrohsm.store.Stores#migrate}. */
@@ -72,6 +78,17 @@ public final class PostgresMaintenance {
                 "nodes",
                 session.query(Timeouts.STATEMENT, OTHER_NODES, row -> row.getString(1), Schema.IN_USE, url.schema()));
         return status;
+    }
+
+    static List<String> olderNodes(Session session, PostgresUrl url) {
+        return session.query(
+                Timeouts.STATEMENT,
+                OLDER_NODES,
+                row -> row.getString(1),
+                Schema.IN_USE,
+                Schema.AFTER_1_1,
+                url.schema(),
+                Schema.IN_USE);
     }
 
     private static String text(Session session, String sql) {

@@ -193,6 +193,12 @@ public final class PostgresStore implements TokenStore {
     }
 
     @Override
+    public List<String> olderNodes() {
+        requireOpen();
+        return readers.use(session -> PostgresMaintenance.olderNodes(session, url));
+    }
+
+    @Override
     public Optional<String> remnants() {
         return Optional.of(
                 "PostgreSQL keeps erased secrets, still encrypted, in its dead rows, write-ahead log, standbys"

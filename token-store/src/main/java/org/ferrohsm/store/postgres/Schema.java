@@ -18,6 +18,9 @@ record Schema(List<String> steps) {
 
     private static final int MIGRATING = IN_USE + 1;
 
+    /** Shared as well by every session of a node after release 1.1.0. */
+    static final int AFTER_1_1 = IN_USE + 2;
+
     /** Indexes are partial so that the planner can only use them for the queries that name their column. */
     static final Schema CURRENT = new Schema(List.of("""
             CREATE TABLE state (

@@ -5,9 +5,11 @@ package org.ferrohsm.core.admin.local;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.ferrohsm.core.admin.NamedKeyOperations;
 import org.ferrohsm.core.admin.NamedKeyOperations.Found;
 import org.ferrohsm.core.admin.NamedKeyOperations.Part;
+import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.named.Clashes;
 import org.ferrohsm.core.named.KeyLookup;
 import org.ferrohsm.core.named.NamedKey;
@@ -30,7 +32,11 @@ record NamedKeyViews(Session session, KeyLookup lookup, PartLookup parts) {
         HsmObject owner = object.holdsSecret()
                 ? object
                 : parts.owners(object).stream().findFirst().orElse(object);
-        return of(NamedKey.of(session.access(), owner));
+        // A version shows one public key, so a second one, or one that is in the trash alone, would be missing.
+        boolean isLeftOut = object.objectClass() == Cko.CKO_PUBLIC_KEY
+                && owner.holdsSecret()
+                && parts.publicKey(owner).filter(shown -> shown.id().equals(id)).isEmpty();
+        return of(NamedKey.of(session.access(), owner), isLeftOut ? Stream.of(object) : Stream.empty());
     }
 
     NamedKeyOperations.NamedKey after(NamedKeys.Applied applied) {
@@ -42,11 +48,18 @@ record NamedKeyViews(Session session, KeyLookup lookup, PartLookup parts) {
     }
 
     NamedKeyOperations.NamedKey of(NamedKey key) {
+        return of(key, Stream.empty());
+    }
+
+    private NamedKeyOperations.NamedKey of(NamedKey key, Stream<HsmObject> alsoLoose) {
         return new NamedKeyOperations.NamedKey(
                 key.name(),
                 key.versions().stream().map(this::of).toList(),
                 key.current().map(this::of),
-                parts.loose(key).stream().map(this::part).toList(),
+                Stream.concat(parts.loose(key).stream(), alsoLoose)
+                        .map(this::part)
+                        .distinct()
+                        .toList(),
                 Clashes.of(key, parts));
     }
 

@@ -12,6 +12,7 @@ import org.ferrohsm.audit.cbor.CborValue;
 import org.ferrohsm.audit.cbor.CborWriter;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.governance.ledger.GovernanceTime;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,15 @@ public record RequestRecord(
                         && now >= request.decideBy()
                         && request.subject().operation() != GovernedOperation.REVIEW)
                 || (state == RequestState.APPROVED && usableUntil != null && now >= usableUntil);
+    }
+
+    /** Whether the delay of its emergency rule had passed when it was approved. */
+    public boolean wasApprovedAfterDelay(GovernanceTime.Mark now) {
+        Emergency emergency = request.emergency();
+        return emergency != null
+                && usableUntil != null
+                && emergency.isOpen(now)
+                && usableUntil - request.useWithin() - request.opened() >= emergency.after();
     }
 
     /** After a vote; {@code enough} says whether the quorum agrees now. */

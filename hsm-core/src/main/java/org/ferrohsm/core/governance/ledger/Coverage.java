@@ -143,7 +143,14 @@ public final class Coverage implements TokenStates {
         }
         List<String> parts = new ArrayList<>();
         byte[] state = stateRoot.current(tx, token);
-        List<ListedObject> lost = lostObjects(tx, token, state);
+        Optional<List<ListedObject>> known = lostObjects(tx, token, state);
+        if (known.isEmpty()
+                && book.flatMap(each -> each.hint(EntryKind.ENTRY_DIGEST.in(token)))
+                        .isPresent()) {
+            parts.add(
+                    "the list of objects was damaged, so keys may be missing, and their names are NOT reserved: recover them before any program starts");
+        }
+        List<ListedObject> lost = known.orElse(List.of());
         for (ListedObject object : lost) {
             UUID id = object.place().id();
             if (tx.object(token, id).isPresent()) {
@@ -163,17 +170,17 @@ public final class Coverage implements TokenStates {
         return parts;
     }
 
-    /** The listed objects whose rows are damaged or gone. None if the token has no listing, since only a login could tell then. */
-    private List<ListedObject> lostObjects(StoreReader tx, UUID token, byte[] state) {
+    /** The listed objects whose rows are damaged or gone. Empty if the token has no listing, since only a login could tell then. */
+    private Optional<List<ListedObject>> lostObjects(StoreReader tx, UUID token, byte[] state) {
         try {
-            return objects.find(tx, token, state, Map.of(), 0, Integer.MAX_VALUE).orElseThrow().stream()
+            return Optional.of(objects.find(tx, token, state, Map.of(), 0, Integer.MAX_VALUE).orElseThrow().stream()
                     .flatMap(place -> objects.get(tx, token, state, place.id()).stream())
                     .filter(listed -> tx.object(token, listed.place().id())
                             .map(listed::isDamagedIn)
                             .orElse(true))
-                    .toList();
+                    .toList());
         } catch (HashTree.Broken e) {
-            return List.of();
+            return Optional.empty();
         }
     }
 

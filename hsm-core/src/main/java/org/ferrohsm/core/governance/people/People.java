@@ -145,7 +145,7 @@ public final class People {
 
     /**
      * The persons who lose a key, if {@code after} differs from these in nothing else than that, and in new keys for the same persons.
-     * A new key must bring no group and no permission that its person did not have.
+     * A new key must bring no group and no permission that its person did not have, and keep the accounts whose requests they cannot approve.
      */
     public Set<String> onlyLosingKeysIn(People after) {
         Set<String> losing = all().stream()
@@ -163,7 +163,8 @@ public final class People {
     private boolean hadRolesOf(Approver key) {
         List<Approver> earlier =
                 all().stream().filter(old -> old.person().equals(key.person())).toList();
-        return key.groups().stream()
+        return earlier.stream().allMatch(old -> key.accounts().containsAll(old.accounts()))
+                && key.groups().stream()
                         .allMatch(group ->
                                 earlier.stream().anyMatch(old -> old.groups().contains(group)))
                 && key.allow().stream()

@@ -4,6 +4,8 @@ package org.ferrohsm.core.governance.policy;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.text.Glob;
 
 /**
@@ -19,6 +21,16 @@ record KeyMatch(Set<String> tags, Set<String> classes, List<String> labels) {
     /** Whether it also fits every key that is made of one that it fits, since that has the same tags. */
     boolean followsTags() {
         return !tags.isEmpty() && classes.isEmpty() && labels.isEmpty();
+    }
+
+    /** For each of its tags and labels, a private and a secret key that have nothing else. A pattern stands for itself. */
+    Stream<KeyFacts> examples() {
+        Stream<Set<String>> each =
+                tags.isEmpty() ? Stream.of(Set.of()) : tags.stream().sorted().map(Set::of);
+        return each.flatMap(tag -> (labels.isEmpty() ? Stream.of("") : labels.stream())
+                        .flatMap(label -> Stream.of(Cko.CKO_PRIVATE_KEY, Cko.CKO_SECRET_KEY)
+                                .map(kind -> new KeyFacts(tag, kind, label))))
+                .filter(this::fits);
     }
 
     boolean fits(KeyFacts key) {

@@ -127,6 +127,14 @@ public record PolicyDocument(
         return rules.stream().anyMatch(rule -> rule.covers(operation, key) && rule.approval() != null);
     }
 
+    /** Keys that stand for all that the rules with approvals select. */
+    public Stream<KeyFacts> examplesUnderQuorum() {
+        return rules.stream()
+                .filter(rule -> rule.approval() != null)
+                .flatMap(rule -> rule.keys().examples())
+                .distinct();
+    }
+
     /** Whether one account can do an operation with a key, and nobody is asked. */
     public boolean leavesOpen(GovernedOperation operation, KeyFacts key) {
         return unknownTags(key).isEmpty() && MatchingRules.of(this, key).leavesOpen(operation);

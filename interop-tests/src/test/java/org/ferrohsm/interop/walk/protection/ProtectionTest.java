@@ -148,12 +148,15 @@ class ProtectionTest extends ReleaseServerFixture {
                             server.approved("key destroy release@7 --yes" + USER);
                             server.upgrade();
                         });
+            case NODES -> throw new AssertionError("OlderNodeTest has that case, which needs PostgreSQL");
             case CHECKED -> new Case(() -> {}, "doctor --keys", () -> {});
         };
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CHECKED")
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"CHECKED", "NODES"})
     void each_condition_has_a_bad_store_and_a_remedy_that_works(Condition condition) throws Throwable {
         Case tried = caseOf(condition);
         tried.spoil.execute();
