@@ -72,7 +72,11 @@ public record OutdatedCopies(KeyRecords records, ValueIndex index) implements Co
         return mayHaveOriginal(key)
                 ? gone(access, key)
                         .filter(former -> policy.protects(GovernedAction.facts(former)))
-                        .map(former -> new HsmObject(new UUID(0, 0), 1, former, SecretAttributes.none()))
+                        .map(former -> new HsmObject(
+                                UUID.nameUUIDFromBytes(records.valueOf(access.token(), key)),
+                                1,
+                                former,
+                                SecretAttributes.none()))
                 : Optional.empty();
     }
 

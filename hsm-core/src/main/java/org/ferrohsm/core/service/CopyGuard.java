@@ -22,7 +22,8 @@ public interface CopyGuard {
     List<HsmObject> storedCopies(TokenAccess access, HsmObject key);
 
     /**
-     * The protected key that had a new key's value and is gone, with the attributes that the token remembers. It only means that if no stored key has the value.
+     * For a key without stored copies: the destroyed, protected key that had its value, as the token remembers it. Its id follows from that value,
+     * so that an approval is bound to it.
      */
     Optional<HsmObject> destroyedOriginal(TokenAccess access, PolicyDocument policy, HsmObject key);
 

@@ -13,13 +13,17 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.ferrohsm.core.admin.KeyOperations;
 import org.ferrohsm.core.admin.NamedChange;
 import org.ferrohsm.core.admin.NamedChange.Target;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -163,6 +167,23 @@ class ProtectedChangesTest {
                                 user,
                                 inMemory,
                                 Template.builder().put(Cka.CKA_TOKEN, true).build())));
+    }
+
+    @Test
+    void a_suspension_before_the_destruction_stops_session_copies_and_operations_that_have_begun() {
+        long free = governed.key(user, "free", "");
+        long inMemory = hsm.objects()
+                .copy(user, free, labelled("copy").put(Cka.CKA_TOKEN, false).build());
+        hsm.crypto().signInit(user, MechanismCall.of(Ckm.CKM_ECDSA_SHA256), free);
+
+        change(NamedChange.move(Target.named("free"), KeyOperations.Transition.SUSPEND));
+        change(NamedChange.destroy(Target.named("free")));
+
+        assertFault(
+                Fault.KEY_FUNCTION_NOT_PERMITTED,
+                () -> hsm.crypto().sign(user, new byte[1], Output.UNLIMITED),
+                "suspended");
+        assertFault(Fault.KEY_FUNCTION_NOT_PERMITTED, () -> governed.sign(user, inMemory, "build"), "suspended");
     }
 
     @Test

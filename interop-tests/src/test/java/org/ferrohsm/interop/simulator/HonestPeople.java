@@ -38,9 +38,7 @@ final class HonestPeople {
             check.accept(answer);
             return answer;
         });
-        if (outcome.text().contains("not enough approvers for that:")
-                && world.progress.isCalm()
-                && canMeetEveryRule()) {
+        if (lacksPeople(outcome) && world.progress.isCalm() && canMeetEveryRule()) {
             fail("a request needs more people than there are", outcome.text());
         }
         if (outcome.isFault() && !outcome.text().contains("this is a bug") && !world.place.hasBadFile("")) {
@@ -51,6 +49,11 @@ final class HonestPeople {
             }
         }
         return outcome;
+    }
+
+    /** Whether that refusal is right is for {@link #run} to judge. */
+    private static boolean lacksPeople(Outcome outcome) {
+        return outcome.text().contains("not enough approvers for that:");
     }
 
     private boolean canMeetEveryRule() {
@@ -73,7 +76,7 @@ final class HonestPeople {
     /** Runs a command that the manual promises, so that no refusal may be the last word. */
     Outcome achieve(String line) {
         Outcome outcome = runWithAdvice(line);
-        if (outcome.kind() == Outcome.Kind.REFUSED && world.progress.isCalm() && !eveObjects) {
+        if (outcome.kind() == Outcome.Kind.REFUSED && world.progress.isCalm() && !eveObjects && !lacksPeople(outcome)) {
             fail(Commands.verb(line) + " is refused, and no remedy helps", outcome.text());
         }
         return outcome;

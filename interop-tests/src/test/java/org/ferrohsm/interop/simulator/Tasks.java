@@ -337,7 +337,7 @@ final class Tasks {
                         + world.newPath("certificate"));
     }
 
-    /** Changes the certificate where its primary key is. The token must take a revocation that was made offline. */
+    /** Changes the certificate where its primary key is. The token must take a revocation that was made offline, unless its policy denies signing. */
     private static Outcome changeOpenPgp(World world, Dice dice) {
         Key key = dice.pick("version", world.token.named(OPENPGP));
         Client root = world.node.user(Account.ROOT);
@@ -349,7 +349,12 @@ final class Tasks {
                                 .isPresent(),
                 "the key has no certificate");
         if (!key.has(Cka.CKA_LOCAL)) {
-            return world.honest.achieve("cert import " + world.newFile("revoked", Prepared.file("revoked.asc")));
+            String line = "cert import " + world.newFile("revoked", Prepared.file("revoked.asc"));
+            boolean isDenied = world.token
+                    .policy()
+                    .filter(policy -> policy.denies(key, "sign"))
+                    .isPresent();
+            return isDenied ? world.honest.run(line) : world.honest.achieve(line);
         }
         String change = dice.chance("revokes", 40) ? "revoke --reason compromised " : "renew --expires 2y ";
         Supplier<List<Optional<String>>> certificates = () -> world.token.named(OPENPGP).stream()
