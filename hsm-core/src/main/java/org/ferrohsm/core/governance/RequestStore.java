@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -294,8 +295,10 @@ final class RequestStore {
             Vote vote,
             List<AuditEvent.Builder> events) {
         Emergency way = record.request().emergency();
-        RequestRecord next =
-                voteCounter.cast(record, vote, people, state.now(), way != null && way.isOpen(state.moment()));
+        boolean mayBeEmergency = way != null
+                && way.isOpen(state.moment())
+                && !countsOnlyRegularly(tx, state, record.request(), people.with(vote.key()));
+        RequestRecord next = voteCounter.cast(record, vote, people, state.now(), mayBeEmergency);
         Approver approver = people.with(vote.key()).orElseThrow();
         boolean emergency = next.state() == RequestState.APPROVED && isEmergency(next, people);
         if (emergency) {
@@ -308,6 +311,15 @@ final class RequestStore {
         }
         events.add(event);
         return next;
+    }
+
+    /** A review that is open holds the next emergency back, but must not keep the regular quorum from voting. */
+    private boolean countsOnlyRegularly(
+            StoreReader tx, GovernanceState state, Request request, Optional<Approver> voter) {
+        return voter.filter(each -> !Collections.disjoint(
+                                each.groups(), request.quorum().groups()))
+                        .isPresent()
+                && all(tx, state).stream().anyMatch(RequestStore::isOfEmergency);
     }
 
     /** Ends a request. */

@@ -119,6 +119,20 @@ class BreakGlassTest {
         assertEquals(RequestState.SUPERSEDED, governed.request(request).state());
     }
 
+    @Test
+    void an_open_review_does_not_keep_the_regular_quorum_from_voting() {
+        Voter both = new Voter("dora", "dora", Set.of("officers", "release"), Set.of());
+        administer(officer -> governed.governance().enroll(officer, both.approver()));
+        inEmergency("fix");
+        sign("fix");
+        UUID request = refused(() -> sign("next"));
+        time.passes(Duration.ofHours(1));
+
+        assertEquals(RequestState.PENDING, governed.approve(request, both).state());
+        assertEquals(
+                RequestState.APPROVED, governed.approve(request, governed.bob).state());
+    }
+
     private void administer(Consumer<Session> change) {
         governed.fixture.hsm.sessions().close(session);
         Session officer = governed.officer();

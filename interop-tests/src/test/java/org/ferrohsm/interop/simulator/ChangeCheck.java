@@ -130,6 +130,12 @@ final class ChangeCheck {
                             .ifPresentOrElse(spent::add, () -> fail("an administrative act has no approval", call));
                 }
             }
+            if (acts.contains("named.unreserve")) {
+                world.everSeen.values().stream()
+                        .filter(key -> spent.stream()
+                                .anyMatch(ballot -> ballot.headline().contains('"' + key.name() + '"')))
+                        .forEach(world.quorum.protectedKeys::releaseName);
+            }
             Map<UUID, Key> objects = after.objects();
             before.objects().forEach((id, old) -> {
                 if (policy.administers("trust")
