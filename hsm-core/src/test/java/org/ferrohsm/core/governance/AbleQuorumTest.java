@@ -11,9 +11,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import org.ferrohsm.core.admin.GovernanceOperations;
 import org.ferrohsm.core.admin.KeyOperations;
 import org.ferrohsm.core.admin.NamedChange;
 import org.ferrohsm.core.admin.NamedChange.Target;
+import org.ferrohsm.core.admin.local.LocalAdministration;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.call.Output;
@@ -21,6 +24,7 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fixture.GovernedToken;
+import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.RequestWording;
@@ -101,8 +105,27 @@ class AbleQuorumTest {
     }
 
     @Test
-    void one_person_counts_for_the_rule_and_for_the_administration() {
+    void programs_of_earlier_releases_get_the_requests_that_they_can_read() {
         Session user = user();
+        long key = governed.key(user, "release", "release");
+        UUID inTwoParts = refused(recovery(user));
+        UUID usual = refused(() -> governed.sign(user, key, "build"));
+        GovernanceOperations wire = new LocalAdministration(governed.fixture.hsm, user.application())
+                .operations()
+                .governance();
+
+        assertEquals(Set.of(usual), ids(wire.requests(user.handle())));
+        assertEquals(Set.of(inTwoParts, usual), ids(wire.requestsUpTo(user.handle(), Request.NEWEST_VERSION)));
+    }
+
+    private static Set<UUID> ids(List<byte[]> records) {
+        return records.stream()
+                .map(each -> RequestRecord.decode(each).request().id())
+                .collect(Collectors.toSet());
+    }
+
+    /** A decryption with a compromised key, which needs the administration and the key's rule. */
+    private Runnable recovery(Session user) {
 
         long secret = governed.fixture.aesKey(
                 user,
@@ -117,13 +140,18 @@ class AbleQuorumTest {
                 .lifecycle()
                 .named()
                 .apply(user, NamedChange.move(Target.named("records"), KeyOperations.Transition.COMPROMISE), ""));
-        Runnable decrypt = () -> {
+        return () -> {
             governed.fixture
                     .hsm
                     .crypto()
                     .decryptInit(user, new MechanismCall(Ckm.CKM_AES_CBC, new RawParameters(new byte[16])), secret);
             governed.fixture.hsm.crypto().decrypt(user, new byte[16], Output.UNLIMITED);
         };
+    }
+
+    @Test
+    void one_person_counts_for_the_rule_and_for_the_administration() {
+        Runnable decrypt = recovery(user());
         UUID request = refused(decrypt);
         assertEquals(
                 "2 of release, and also 1 of officers",

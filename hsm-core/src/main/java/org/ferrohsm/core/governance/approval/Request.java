@@ -60,6 +60,9 @@ public record Request(
     /** What a separate quorum of the administration adds to the last two. */
     private static final long WITH_ADMINISTRATION = 2;
 
+    /** The newest version of the format that this release reads. */
+    public static final long NEWEST_VERSION = WITH_PASSKEYS + WITH_ADMINISTRATION;
+
     /** Whether it opens a key for a time and not for one operation. */
     public boolean isActivation() {
         return subject.data() == null;
@@ -70,15 +73,21 @@ public record Request(
         return Digests.of(DIGEST, encode());
     }
 
+    /** The oldest version of the format that can hold it. */
+    public long version() {
+        return caller == null
+                ? WITHOUT_CALLER
+                : (passkeys ? WITH_PASSKEYS : WITH_CALLER) + (hasTwoParts() ? WITH_ADMINISTRATION : 0);
+    }
+
+    private boolean hasTwoParts() {
+        return !quorum.administration().isEmpty();
+    }
+
     /** The canonical bytes. */
     public byte[] encode() {
         RecordFields fields = new RecordFields();
-        boolean hasTwoParts = !quorum.administration().isEmpty();
-        fields.put(
-                1,
-                caller == null
-                        ? WITHOUT_CALLER
-                        : (passkeys ? WITH_PASSKEYS : WITH_CALLER) + (hasTwoParts ? WITH_ADMINISTRATION : 0));
+        fields.put(1, version());
         fields.put(2, id);
         fields.put(3, nonce);
         subject.put(fields);
@@ -100,7 +109,7 @@ public record Request(
         }
         fields.put(26, purpose);
         fields.put(27, caller == null ? null : caller.encode());
-        fields.put(28, hasTwoParts ? groups(quorum.parts().get(1)) : null);
+        fields.put(28, hasTwoParts() ? groups(quorum.parts().get(1)) : null);
         return CborWriter.encode(fields.dictionary());
     }
 
