@@ -109,14 +109,14 @@ public final class ObjectService {
         AttributeSet attributes =
                 resolver.copy(original.attributes(), template, session.access().role() == Role.SO);
         session.access().rules().changed(original.attributes(), attributes);
+        // This comes first, because the original counts as stored from the next step on.
+        keeper.requireSameRules(session, AuditAction.OBJECT_COPY, original, original.seenAs(attributes));
         var id = Identities.ofCopy(random, original.id());
-        HsmObject copy = original.copied(
+        return original.copied(
                 id,
                 purposeKept(original, attributes, attributes.flag(Cka.CKA_TOKEN)).toBuilder()
                         .put(Cka.CKA_UNIQUE_ID, AttributeValue.of(id.toString()))
                         .build());
-        keeper.requireSameRules(session, AuditAction.OBJECT_COPY, original, copy);
-        return copy;
     }
 
     /** Refuses to change or remove an object in a session that must not. */

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.KeyOperations;
 import org.ferrohsm.core.admin.NamedChange;
@@ -30,6 +31,7 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fixture.GovernedToken;
 import org.ferrohsm.core.governance.approval.RequestWording;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.crypto.object.PolicyTags;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -115,6 +117,21 @@ class ProtectedChangesTest {
         assertEquals(
                 "Sign once with the key \"nightly\"; \"nightly\" is the same key as \"production\"",
                 toSign(governed.fixture.only(user, Cko.CKO_PRIVATE_KEY, "nightly")));
+    }
+
+    @Test
+    void a_key_that_was_generated_in_a_session_gets_its_id_when_it_is_first_stored() {
+        long inMemory = governed.fixture.aesKey(
+                user, 32, Template.builder().put(Cka.CKA_SENSITIVE, true).put(PolicyTags.ATTRIBUTE, "release"));
+        Function<String, Template> stored = alias ->
+                labelled(alias).put(Cka.CKA_TOKEN, true).put(Cka.CKA_ID, alias).build();
+
+        hsm.objects().copy(user, inMemory, stored.apply("first"));
+
+        assertFault(
+                Fault.FUNCTION_REJECTED,
+                () -> hsm.objects().copy(user, inMemory, stored.apply("second")),
+                "a copy must have the same");
     }
 
     @Test
