@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.admin.KeySpec;
 import org.ferrohsm.core.ck.Cko;
@@ -27,7 +26,7 @@ record KeyQuorums(Plan plan, PolicyDocument policy) {
         plan.file
                 .all(Kind.KEY)
                 .forEach((label, declared) -> plan.after(Kind.KEY, label)
-                        .map(key -> new KeyFacts(Set.copyOf(key.list("tags")), classOf(key), label))
+                        .map(key -> facts(key, label))
                         .ifPresent(key -> check(key, declared.line())));
     }
 
@@ -38,14 +37,8 @@ record KeyQuorums(Plan plan, PolicyDocument policy) {
             plan.after(Kind.KEY, label)
                     .filter(key -> plan.change().newPolicy().isPresent()
                             || !plan.held.get(Kind.KEY, label).equals(Optional.of(key)))
-                    .ifPresent(key -> Stream.of(
-                                    GovernedOperation.SIGN,
-                                    GovernedOperation.DECRYPT,
-                                    GovernedOperation.DECAPSULATE,
-                                    GovernedOperation.DERIVE)
-                            .filter(use -> key.list("usage").contains(use.toString())
-                                    && policy.leavesOpen(
-                                            use, new KeyFacts(Set.copyOf(key.list("tags")), classOf(key), label)))
+                    .ifPresent(key -> policy.openUses(facts(key, label))
+                            .filter(use -> key.list("usage").contains(use.toString()))
                             .forEach(use -> clauses.add(
                                     "the key " + KeyWording.quoted(label) + " can " + use + " WITHOUT approval")));
         }
@@ -88,8 +81,9 @@ record KeyQuorums(Plan plan, PolicyDocument policy) {
         return Objects.requireNonNull(plan.file.people.get(person)).fields().list("groups");
     }
 
-    /** The class of the object that holds the secret. */
-    private static long classOf(Fields key) {
-        return KeySpec.parse(key.text("type")).type().isSecret() ? Cko.CKO_SECRET_KEY : Cko.CKO_PRIVATE_KEY;
+    /** What rules see of the object that holds the secret. */
+    private static KeyFacts facts(Fields key, String label) {
+        boolean isSecret = KeySpec.parse(key.text("type")).type().isSecret();
+        return new KeyFacts(Set.copyOf(key.list("tags")), isSecret ? Cko.CKO_SECRET_KEY : Cko.CKO_PRIVATE_KEY, label);
     }
 }

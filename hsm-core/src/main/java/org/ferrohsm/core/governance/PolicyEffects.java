@@ -28,13 +28,15 @@ final class PolicyEffects {
     /** The clauses for a change that leaves this policy and these people. */
     static List<String> of(Optional<ActivePolicy> before, PolicyDocument policy, People people) {
         List<String> clauses = new ArrayList<>();
-        before.map(ActivePolicy::policy).ifPresent(earlier -> {
-            clauses.addAll(freed(earlier, policy));
-            if (earlier.version() != policy.version()
-                    && earlier.examplesUnderQuorum().limit(MOST_EXAMINED + 1).count() > MOST_EXAMINED) {
-                clauses.add("the rules have too many tags and labels to tell of all whether they lose their votes");
-            }
-        });
+        before.map(ActivePolicy::policy)
+                .filter(earlier -> earlier.version() != policy.version())
+                .ifPresent(earlier -> {
+                    clauses.addAll(freed(earlier, policy));
+                    if (earlier.examplesUnderQuorum().limit(MOST_EXAMINED + 1).count() > MOST_EXAMINED) {
+                        clauses.add(
+                                "the rules have too many tags and labels to tell of all whether they lose their votes");
+                    }
+                });
         clauses.addAll(unreachable(policy, people));
         return clauses;
     }
@@ -43,15 +45,9 @@ final class PolicyEffects {
     private static List<String> freed(PolicyDocument before, PolicyDocument after) {
         return clauses(
                 before,
-                (key, use) -> before.alwaysAsks(use, key) && isOpen(after, key, use),
+                (key, use) -> before.alwaysAsks(use, key) && after.leavesOpen(use, key),
                 (keys, uses) ->
                         "it allows " + uses + " WITHOUT approval for " + keys + ", unless another rule selects them");
-    }
-
-    /** A key with tags leaves the token only if a rule says so. */
-    private static boolean isOpen(PolicyDocument policy, KeyFacts key, GovernedOperation use) {
-        return policy.leavesOpen(use, key)
-                && (use != GovernedOperation.EXPORT || key.tags().isEmpty() || policy.covers(use, key));
     }
 
     /** A clause for each kind of key whose rules together need more people than there are. */

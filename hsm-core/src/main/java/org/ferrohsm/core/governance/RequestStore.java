@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -316,9 +315,7 @@ final class RequestStore {
     /** A review that is open holds the next emergency back, but must not keep the regular quorum from voting. */
     private boolean countsOnlyRegularly(
             StoreReader tx, GovernanceState state, Request request, Optional<Approver> voter) {
-        return voter.filter(each -> !Collections.disjoint(
-                                each.groups(), request.quorum().groups()))
-                        .isPresent()
+        return voter.filter(each -> VoteCounter.isAmong(request.quorum(), each)).isPresent()
                 && all(tx, state).stream().anyMatch(RequestStore::isOfEmergency);
     }
 

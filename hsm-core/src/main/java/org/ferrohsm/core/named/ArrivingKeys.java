@@ -150,6 +150,7 @@ final class ArrivingKeys {
     }
 
     /**
+     * Whether its value is looked for among the protected keys, which those of KMIP clients and shared keys are not.
      * A held secret may be a password, and a refusal would confirm a guess at it.
      * A shared key has the public key of the one that was split, which the administration has approved.
      */

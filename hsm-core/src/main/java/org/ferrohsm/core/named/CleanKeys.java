@@ -251,7 +251,7 @@ public final class CleanKeys {
             findings.inspect(key);
             List<Template> places = new ArrayList<>();
             if (key.attributes().bytes(Cka.CKA_ID).length > 0) {
-                places.add(PartLookup.pairing(key));
+                places.add(key.pairing());
             }
             NamedKey named = NamedKey.of(rows, key);
             boolean isNewName = !named.name().isEmpty() && !wasChecked(named);

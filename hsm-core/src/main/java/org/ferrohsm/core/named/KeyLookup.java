@@ -66,7 +66,7 @@ public record KeyLookup(NamedKeys named, Session session) {
                 }
             }
             if (object.objectClass() == Cko.CKO_PRIVATE_KEY || (NamedKey.isPart(object) && !name.isEmpty())) {
-                questions.add(PartLookup.pairing(object));
+                questions.add(object.pairing());
             }
         }
         Map<Template, List<ObjectPosition>> answers = Rows.fetch(access, questions);

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.token.TokenAccess;
@@ -116,23 +115,9 @@ public final class PartLookup {
 
     private List<HsmObject> sameId(HsmObject object) {
         byte[] id = object.attributes().bytes(Cka.CKA_ID);
-        return rows.find(pairing(object)).stream()
+        return rows.find(object.pairing()).stream()
                 .filter(other -> Arrays.equals(other.attributes().bytes(Cka.CKA_ID), id))
                 .toList();
-    }
-
-    /** Without a CKA_ID, the label pairs objects. A store that was asked for both would go through all that have no CKA_ID. */
-    static Template pairing(HsmObject object) {
-        byte[] id = object.attributes().bytes(Cka.CKA_ID);
-        byte[] label = object.attributes().bytes(Cka.CKA_LABEL);
-        Template.Builder wanted = Template.builder();
-        if (id.length > 0 || label.length == 0) {
-            wanted.put(Cka.CKA_ID, id);
-        }
-        if (id.length == 0) {
-            wanted.put(Cka.CKA_LABEL, label);
-        }
-        return wanted.build();
     }
 
     private static boolean fits(HsmObject part, HsmObject key) {

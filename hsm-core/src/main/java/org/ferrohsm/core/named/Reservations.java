@@ -164,12 +164,8 @@ final class Reservations {
                 .filter(other -> !other.id().equals(part.id()) && !Version.isHidden(other) && !leaves.test(other))
                 .filter(other -> fits(other, part))
                 .anyMatch(other -> part.isKey()
-                        ? isCertain || locksPublicKeys()
+                        ? isCertain || policy.locksPublicKeys()
                         : policy.covers(GovernedOperation.DESTROY, GovernedAction.facts(other)));
-    }
-
-    private boolean locksPublicKeys() {
-        return policy.administersEverything() && policy.administered().contains(GovernedOperation.ATTRIBUTES);
     }
 
     /** Without a login, the key's public half speaks for it. */
@@ -222,7 +218,7 @@ final class Reservations {
     /** Why an object cannot get its CKA_ID. A key's newest public key and certificate count, whatever their labels. */
     Optional<Objection> toNewId(HsmObject object, Predicate<HsmObject> leaves) {
         Optional<Objection> foreign = toId(object);
-        if (foreign.isPresent() || object.holdsSecret() || (object.isKey() && !locksPublicKeys())) {
+        if (foreign.isPresent() || object.holdsSecret() || (object.isKey() && !policy.locksPublicKeys())) {
             return foreign;
         }
         Holders keys = sameId(object);

@@ -17,7 +17,6 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.GovernedAction;
-import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.MatchingRules;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.named.CleanKeys;
@@ -185,9 +184,8 @@ final class KeySurvey {
 
         private boolean worksAlone(HsmObject key) {
             return !Version.isHidden(key)
-                    && Stream.of(Cka.CKA_SIGN, Cka.CKA_DECRYPT, Cka.CKA_DECAPSULATE, Cka.CKA_DERIVE)
-                            .anyMatch(use -> key.attributes().flag(use)
-                                    && policy.leavesOpen(GovernedOperation.ofUse(use), GovernedAction.facts(key)));
+                    && policy.openUses(GovernedAction.facts(key))
+                            .anyMatch(use -> key.attributes().flag(use.use().orElseThrow()));
         }
     }
 }

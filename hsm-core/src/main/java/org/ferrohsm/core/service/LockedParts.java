@@ -40,19 +40,15 @@ public final class LockedParts {
     public static Optional<KeyFacts> privateKeyOf(Session session, @Nullable ActivePolicy active, HsmObject object) {
         if (active == null
                 || object.objectClass() != Cko.CKO_PUBLIC_KEY
-                || !active.policy().takesOnlyCleanKeys()
-                || !active.policy().administered().contains(GovernedOperation.ATTRIBUTES)
+                || !active.policy().locksPublicKeys()
                 || object.ownStatus().state().isHidden()) {
             return Optional.empty();
         }
         TokenAccess access = session.access();
-        byte[] id = object.attributes().bytes(Cka.CKA_ID);
-        Template.Builder pair =
-                Template.builder().put(Cka.CKA_CLASS, Cko.CKO_PRIVATE_KEY).put(Cka.CKA_ID, id);
-        if (id.length == 0) {
-            pair.put(Cka.CKA_LABEL, object.attributes().bytes(Cka.CKA_LABEL));
-        }
-        Map<IndexColumn, byte[]> columns = BlindIndex.columns(access.keys(), pair.build()::get);
+        Template pair = object.pairing().toBuilder()
+                .put(Cka.CKA_CLASS, Cko.CKO_PRIVATE_KEY)
+                .build();
+        Map<IndexColumn, byte[]> columns = BlindIndex.columns(access.keys(), pair::get);
         List<ObjectPosition> rows =
                 access.store().read(tx -> tx.findObjects(access.token(), columns, 0, MOST_CANDIDATES));
         if (!access.seesPrivate() && rows.stream().anyMatch(ObjectPosition::isPrivate)) {
@@ -61,9 +57,10 @@ public final class LockedParts {
         }
         return rows.stream()
                 .flatMap(row -> Stream.ofNullable(access.load(row.id())))
-                .filter(key -> Arrays.equals(
-                        key.attributes().bytes(Cka.CKA_PUBLIC_KEY_INFO),
-                        object.attributes().bytes(Cka.CKA_PUBLIC_KEY_INFO)))
+                .filter(key -> Stream.of(Cka.CKA_ID, Cka.CKA_PUBLIC_KEY_INFO)
+                        .allMatch(type -> Arrays.equals(
+                                key.attributes().bytes(type),
+                                object.attributes().bytes(type))))
                 .map(GovernedAction::facts)
                 .filter(active.policy()::administersChangesOf)
                 .findFirst();

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.SecretAttributes;
+import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
@@ -69,6 +70,22 @@ public final class HsmObject implements OpenedKey, AutoCloseable {
     /** The same object as rules are to see it; it has the secrets of this one and is not closed by itself. */
     public HsmObject seenAs(AttributeSet other) {
         return new HsmObject(id, version, other, secrets, firstUse);
+    }
+
+    /**
+     * What finds the other parts of its key pair: its CKA_ID, or else its label. A store that was asked for both would go through all objects that have no CKA_ID.
+     */
+    public Template pairing() {
+        byte[] pairId = attributes.bytes(Cka.CKA_ID);
+        byte[] label = attributes.bytes(Cka.CKA_LABEL);
+        Template.Builder wanted = Template.builder();
+        if (pairId.length > 0 || label.length == 0) {
+            wanted.put(Cka.CKA_ID, pairId);
+        }
+        if (pairId.length == 0) {
+            wanted.put(Cka.CKA_LABEL, label);
+        }
+        return wanted.build();
     }
 
     /** Whether this is a copy of a key, or the key itself. */

@@ -80,7 +80,8 @@ public final class VoteCounter {
         }
     }
 
-    private static boolean isAmong(Quorum quorum, Approver approver) {
+    /** Whether one of the approver's groups has a seat in the quorum. */
+    public static boolean isAmong(Quorum quorum, Approver approver) {
         return quorum.groups().stream().anyMatch(approver.groups()::contains);
     }
 

@@ -135,9 +135,21 @@ public record PolicyDocument(
                 .distinct();
     }
 
-    /** Whether one account can do an operation with a key, and nobody is asked. */
+    /** Whether one account can do an operation with a key, and nobody is asked. A key with tags is exported only if a rule says so. */
     public boolean leavesOpen(GovernedOperation operation, KeyFacts key) {
-        return unknownTags(key).isEmpty() && MatchingRules.of(this, key).leavesOpen(operation);
+        return unknownTags(key).isEmpty()
+                && MatchingRules.of(this, key).leavesOpen(operation)
+                && (operation != GovernedOperation.EXPORT || key.tags().isEmpty() || covers(operation, key));
+    }
+
+    /** The ways to sign or decrypt that it leaves open for a key, whether or not the key's attributes permit them. */
+    public Stream<GovernedOperation> openUses(KeyFacts key) {
+        return Stream.of(
+                        GovernedOperation.SIGN,
+                        GovernedOperation.DECRYPT,
+                        GovernedOperation.DECAPSULATE,
+                        GovernedOperation.DERIVE)
+                .filter(use -> leavesOpen(use, key));
     }
 
     /** Whether approvers decide on each single use of a key, and not on an activation. */
@@ -151,6 +163,11 @@ public record PolicyDocument(
         return administersEverything()
                 && (key.objectClass() == Cko.CKO_PRIVATE_KEY || key.objectClass() == Cko.CKO_SECRET_KEY)
                 && administersUsesOf(key);
+    }
+
+    /** Whether it protects keys, and a change of their public keys needs the administration's approval. */
+    public boolean locksPublicKeys() {
+        return takesOnlyCleanKeys() && administered.contains(GovernedOperation.ATTRIBUTES);
     }
 
     /** Whether changing a key's uses or dates needs the administration's approval. */
