@@ -22,7 +22,7 @@ public class StoreException extends RuntimeException {
         CLOSED,
         /** The row is not as the caller assumed. */
         CONFLICT,
-        /** The connection failed during a commit, which may or may not have happened. */
+        /** The connection or the disk failed during a commit, which may or may not have happened. */
         IN_DOUBT
     }
 
@@ -32,6 +32,14 @@ public class StoreException extends RuntimeException {
     public StoreException(Kind kind, String message, @Nullable Throwable cause) {
         super(message, cause);
         this.kind = kind;
+    }
+
+    /** The failure of a commit whose outcome is not known. */
+    public static StoreException inDoubt(StoreException failure) {
+        return new StoreException(
+                Kind.IN_DOUBT,
+                "The change may or may not have been saved, so check before you repeat it. " + failure.getMessage(),
+                failure);
     }
 
     /** Whether {@code failure} was caused by a commit that may have happened, and so must not be repeated or cleaned up. */

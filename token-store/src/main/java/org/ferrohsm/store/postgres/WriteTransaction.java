@@ -10,7 +10,6 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.ferrohsm.store.api.Node;
 import org.ferrohsm.store.api.StoreException;
-import org.ferrohsm.store.api.StoreException.Kind;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.support.GroupCommit;
 import org.ferrohsm.store.support.Outcome;
@@ -146,11 +145,7 @@ final class WriteTransaction implements GroupCommit.Transaction {
                 return pool.use(other -> find(other, commit));
             } catch (StoreException e) {
                 if (nanos.getAsLong() - end >= 0) {
-                    throw new StoreException(
-                            Kind.IN_DOUBT,
-                            "The change may or may not have been saved, so check before you repeat it. "
-                                    + e.getMessage(),
-                            e);
+                    throw StoreException.inDoubt(e);
                 }
                 Timeouts.pause(RETRY);
             }

@@ -117,8 +117,13 @@ final class Session implements AutoCloseable {
         inTransaction = true;
     }
 
+    /** After an I/O error, the write-ahead log may have the transaction, and the next process to open the store would find it. */
     void commit() {
-        update("COMMIT");
+        try {
+            update("COMMIT");
+        } catch (StoreException e) {
+            throw e.kind() == StoreException.Kind.INACCESSIBLE ? StoreException.inDoubt(e) : e;
+        }
         inTransaction = false;
     }
 
