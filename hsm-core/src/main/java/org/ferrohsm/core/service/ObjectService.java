@@ -40,6 +40,7 @@ import org.ferrohsm.crypto.object.ObjectResolver;
 import org.ferrohsm.crypto.object.ObjectSchema;
 import org.ferrohsm.crypto.object.Origin;
 import org.ferrohsm.crypto.object.PolicyTags;
+import org.ferrohsm.store.api.StoreConflictException;
 import org.jspecify.annotations.Nullable;
 
 /** Object management (PKCS#11 3.2 section 5.7). Every method throws {@link HsmException} with the function's codes. */
@@ -303,9 +304,27 @@ public final class ObjectService {
         return point.length == 0 ? null : AttributeValue.of(point);
     }
 
-    /** Changes attributes, all or none. */
+    /** Changes attributes, all or none. If somebody else changes the object first, all checks are made again on their version. */
     public void change(Session session, long handle, Template template) {
-        HsmObject before = session.access().open(handle, Fault.OBJECT_HANDLE_INVALID);
+        while (true) {
+            HsmObject before = session.access().open(handle, Fault.OBJECT_HANDLE_INVALID);
+            try {
+                change(session, before, template);
+                return;
+            } catch (HsmException e) {
+                boolean isOvertaken = e.getCause() instanceof StoreConflictException
+                        && session.access()
+                                        .open(handle, Fault.OBJECT_HANDLE_INVALID)
+                                        .version()
+                                > before.version();
+                if (!isOvertaken) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private void change(Session session, HsmObject before, Template template) {
         keeper.requireWritable(session, before.onToken(), before.isPrivate());
         keeper.rights().requireEditable(session, before, template);
         AttributeSet attributes =

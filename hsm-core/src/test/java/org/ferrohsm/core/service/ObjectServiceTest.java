@@ -8,6 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.call.AttributeReading;
@@ -247,5 +252,30 @@ class ObjectServiceTest {
         assertFault(
                 Fault.MECHANISM_INVALID,
                 () -> fixture.hsm.crypto().signInit(session, MechanismCall.of(Ckm.CKM_SHA256), pair.privateKey()));
+    }
+
+    @Test
+    void threads_that_change_one_stored_object_take_turns() throws Exception {
+        long object =
+                objects.create(session, data("state").put(Cka.CKA_TOKEN, true).build());
+        long first = session.access().open(object, Fault.OBJECT_HANDLE_INVALID).version();
+        ExecutorService threads = Executors.newFixedThreadPool(4);
+        try {
+            List<Future<?>> changes = new ArrayList<>();
+            for (int i = 0; i < 100; i++) {
+                Template value =
+                        Template.builder().put(Cka.CKA_VALUE, "value " + i).build();
+                changes.add(threads.submit(() -> objects.change(session, object, value)));
+            }
+            for (Future<?> change : changes) {
+                change.get();
+            }
+        } finally {
+            threads.shutdown();
+        }
+
+        assertEquals(
+                first + 100,
+                session.access().open(object, Fault.OBJECT_HANDLE_INVALID).version());
     }
 }
