@@ -55,6 +55,7 @@ final class GitAnchor implements Anchor {
     public void keep(Statement statement) throws AnchorException, InterruptedException {
         try (FileChannel turn = openLock()) {
             AnchorFiles.lock(turn);
+            GitLocks.removeStale(gitFolder());
             commit(statement);
             if (remote != null) {
                 publish(statement, new GitRemote(git, remote.url()));
@@ -110,8 +111,12 @@ final class GitAnchor implements Anchor {
 
     /** git does not wait for its own locks, so processes take turns by this one. */
     private FileChannel openLock() throws IOException, InterruptedException, AnchorException {
-        Path file = repository.resolve(lastLine(git.run("rev-parse", "--git-path", "ferrohsm-anchor")));
+        Path file = gitFolder().resolve("ferrohsm-anchor");
         return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
+    }
+
+    private Path gitFolder() throws IOException, InterruptedException, AnchorException {
+        return repository.resolve(lastLine(git.run("rev-parse", "--git-dir")));
     }
 
     /** Warnings come before the answer. */

@@ -12,6 +12,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -61,6 +64,24 @@ class FileAndGitAnchorTest {
             assertEquals(first.format().strip(), git(repository, "show", "HEAD~1:" + file));
             assertEquals("2", git(repository, "rev-list", "--count", "HEAD"));
             assertEquals("Checkpoint of " + size(second) + " records", git(repository, "log", "-1", "--format=%s"));
+        }
+    }
+
+    @Test
+    void the_locks_of_a_git_that_was_killed_are_removed_but_not_those_of_one_that_may_be_running() throws Exception {
+        Path repository = Files.createDirectory(folder.resolve("repository"));
+        git(repository, "init", "--quiet", "--initial-branch=main");
+        try (AnchoredLog log = new AnchoredLog(folder, "git:" + repository)) {
+            log.grow(3);
+            Path index = Files.createFile(repository.resolve(".git/index.lock"));
+            Path branch = Files.createFile(repository.resolve(".git/refs/heads/main.lock"));
+            assertEquals(1, log.fail().pending());
+
+            Files.setLastModifiedTime(index, FileTime.fromMillis(0));
+            Files.setLastModifiedTime(branch, FileTime.from(Instant.now().plus(Duration.ofDays(1))));
+            log.deliver();
+
+            assertEquals("1", git(repository, "rev-list", "--count", "HEAD"));
         }
     }
 
