@@ -22,6 +22,15 @@ final class AuditFindings {
                 .measure("audit_stored_records", "Records of the audit log that have not been archived.", records);
     }
 
+    /** Fails as a client's call would, if the log or an anchor has stopped the use of keys. A delivery can begin or end such a stop. */
+    static void running(Examination examination) {
+        HsmRuntime runtime = examination.runtime();
+        runtime.store().read(tx -> {
+            runtime.anchoring().requireRunning(tx);
+            return true;
+        });
+    }
+
     /** A thorough look sends each anchor a checkpoint, since nothing else shows that it accepts one. */
     static void anchors(Examination examination) {
         HsmRuntime runtime = examination.runtime();

@@ -6,7 +6,7 @@ import java.util.Locale;
 
 /** What a finding is about. docs/reference/findings.md has a row for each, and its name is an interface. */
 public enum FindingKind {
-    STORE("store", "the store cannot be read completely"),
+    STORE("store", "the store cannot be read completely, or has stopped"),
     TOKEN("", "a token is damaged, or has stopped"),
     DISK_SPACE("disk", "the store's volume is running out of space"),
     LOG_SIZE("audit log", "the audit log should be archived"),

@@ -30,6 +30,7 @@ public record FindingList(HsmRuntime runtime, Application application) {
             BackupFindings::of,
             AuditFindings::size,
             AuditFindings::anchors,
+            AuditFindings::running,
             MaintenanceFindings::of,
             ServiceFindings::of,
             PeerFindings::cosigners);
@@ -100,7 +101,9 @@ public record FindingList(HsmRuntime runtime, Application application) {
         });
         store.ask(() -> AuditFindings.verificationKey(store));
         return store.observations().stream()
-                .sorted(Comparator.comparing(each -> each.slot().orElse(-1L)))
+                .sorted(Comparator.comparing(
+                                (Observation each) -> each.kind() != FindingKind.STORE || each.level() != Level.ERROR)
+                        .thenComparing(each -> each.slot().orElse(-1L)))
                 .toList();
     }
 
