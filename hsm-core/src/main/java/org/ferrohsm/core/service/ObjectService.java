@@ -110,14 +110,15 @@ public final class ObjectService {
         AttributeSet attributes =
                 resolver.copy(original.attributes(), template, session.access().role() == Role.SO);
         session.access().rules().changed(original.attributes(), attributes);
-        // This comes first, because the original counts as stored from the next step on.
-        keeper.requireSameRules(session, AuditAction.OBJECT_COPY, original, original.seenAs(attributes));
         var id = Identities.ofCopy(random, original.id());
-        return original.copied(
+        HsmObject copy = original.copied(
                 id,
-                purposeKept(original, attributes, attributes.flag(Cka.CKA_TOKEN)).toBuilder()
+                attributes.toBuilder()
                         .put(Cka.CKA_UNIQUE_ID, AttributeValue.of(id.toString()))
                         .build());
+        // This comes first, because the original counts as stored from the next step on.
+        keeper.requireSameRules(session, AuditAction.OBJECT_COPY, original, copy);
+        return copy.seenAs(purposeKept(original, copy.attributes(), copy.onToken()));
     }
 
     /** Refuses to change or remove an object in a session that must not. */

@@ -132,6 +132,12 @@ class ProtectedChangesTest {
                 Fault.FUNCTION_REJECTED,
                 () -> hsm.objects().copy(user, inMemory, stored.apply("second")),
                 "a copy must have the same");
+        assertEquals(
+                32,
+                user.access()
+                        .open(inMemory, Fault.KEY_HANDLE_INVALID)
+                        .firstSecret()
+                        .<Integer>use(value -> value.length));
     }
 
     @Test
