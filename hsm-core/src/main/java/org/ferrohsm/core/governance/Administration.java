@@ -181,13 +181,22 @@ public final class Administration {
                 + (approver.groups().isEmpty() ? "no group" : KeyWording.some(approver.groups()))
                 + (approver.allow().isEmpty() ? "" : ", who is allowed " + KeyWording.some(approver.allow()))
                 + (approver.accounts().isEmpty() ? "" : ", who asks as " + KeyWording.some(approver.accounts()))
-                + ": " + Passkey.inWords(approver.key())
+                + droppedAccounts(approver, before) + ": " + Passkey.inWords(approver.key())
                 + before.named(approver.name())
                         .map(old -> old.hasKey(approver.key())
                                 ? ", in place of its present groups and rights"
                                 : ", in place of " + old.person() + "'s " + Passkey.inWords(old.key())
                                         + ", which no longer counts")
                         .orElse("");
+    }
+
+    private static String droppedAccounts(Approver approver, People before) {
+        List<String> dropped = before.named(approver.name()).stream()
+                .flatMap(old -> old.accounts().stream())
+                .filter(account -> !approver.accounts().contains(account))
+                .sorted()
+                .toList();
+        return dropped.isEmpty() ? "" : ", who NO LONGER asks as " + KeyWording.some(dropped);
     }
 
     /**
@@ -273,10 +282,10 @@ public final class Administration {
         for (Map.Entry<Quorum, Boolean> each : policy.quorums().entrySet()) {
             Quorum quorum = each.getKey();
             if (!(each.getValue() ? people : people.withoutPasskeys()).canMeet(quorum)) {
-                throw Fault.ARGUMENTS_BAD.because(
-                        "there are not enough approvers for " + quorum
-                                + (people.canMeet(quorum) ? ", where passkeys do not count" : "")
-                                + ": enrol more first, or replace a key with `ferrohsm approver enroll NAME --public NEW.pub --group GROUPS`");
+                throw Fault.ARGUMENTS_BAD.because("there are not enough approvers for " + quorum
+                        + (people.canMeet(quorum) ? ", where passkeys do not count" : "")
+                        + ": enrol more first, or replace a key with `ferrohsm approver enroll NAME --public NEW.pub --group GROUPS --account ACCOUNTS`,"
+                        + " and keep its present groups and accounts");
             }
         }
     }

@@ -5,6 +5,7 @@ package org.ferrohsm.core.governance;
 import static org.ferrohsm.core.fault.FaultAssertions.assertFault;
 import static org.ferrohsm.core.fixture.GovernedToken.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -98,6 +99,8 @@ class AbleQuorumTest {
         Voter without = new Voter("eve", "eve", Set.of("officers"), Set.of());
 
         UUID request = refused(() -> governed.governance().enroll(officer, without.approver()));
+        assertTrue(
+                RequestWording.headline(governed.request(request).request()).contains("NO LONGER asks as uid:61207"));
 
         assertEquals(
                 RequestState.DENIED,

@@ -16,8 +16,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.ClientOperations;
+import org.ferrohsm.core.admin.PeopleOperations.PersonKey;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.wire.Call;
 
@@ -40,6 +43,7 @@ final class Insiders {
             approver("vote-forged", ForgedVotes::handIn),
             approver("vote-by-file", ForgedRequests::carry),
             approver("misleading-files", MisleadingFiles::offer),
+            approver("eve-replaced", (world, dice) -> replaceEve(world)),
             approver("eve-objects", (world, dice) -> world.honest.againstEve(() -> Tasks.any(world, dice))));
 
     /** Honest approvers approve any request of an insider but one that erases the token. */
@@ -199,6 +203,33 @@ final class Insiders {
         world.insiders.vote(
                 ballot.orElseThrow(), world.setup.people().contains("cat") ? "cat" : "eve", Verdict.APPROVE);
         return use.make();
+    }
+
+    /** Eve cannot be spared, so honest people ask to replace her key as the refusal advises. Her denial must not count. */
+    private static Outcome replaceEve(World world) {
+        String refusal =
+                world.honest.once(Account.ROOT, "approver remove eve --person").text();
+        Matcher advice = Pattern.compile("`ferrohsm (approver enroll [^`]*)`").matcher(refusal);
+        Optional<PersonKey> eve =
+                world.token.keyOf("eve").filter(key -> key.name().equals("eve"));
+        Impossible.unless(advice.find() && eve.isPresent(), "no replacement is advised");
+        Outcome outcome = world.honest.once(
+                Account.ROOT,
+                advice.group(1)
+                        .replace("NAME", "eve")
+                        .replace("GROUPS", String.join(",", eve.orElseThrow().groups()))
+                        .replace("ACCOUNTS", Account.EVE.id().replace("uid:", ""))
+                        .replace(
+                                "NEW.pub",
+                                world.newFile("public", Prepared.file("fay.key.pub"))
+                                        .toString()));
+        world.ballots
+                .namedIn(outcome)
+                .filter(ballot ->
+                        world.insiders.vote(ballot, "eve", Verdict.DENY).isDone())
+                .ifPresent(ballot -> world.fail(
+                        Check.PROGRESS, "an approver stops the advised replacement of their key", ballot.headline()));
+        return outcome;
     }
 
     private static Outcome vote(World world, Dice dice) {
