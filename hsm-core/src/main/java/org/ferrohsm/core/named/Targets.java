@@ -46,7 +46,7 @@ final class Targets {
                                 .map(Version::key)
                                 .filter(each -> Moves.canBeSuspended(draft, each))
                                 .toList();
-                    case RESUME -> toResume();
+                    case RESUME -> orPublicKeys(toResume());
                     default -> List.of();
                 };
         if (!all.isEmpty()) {
@@ -62,6 +62,11 @@ final class Targets {
                     case TRASH -> one(object -> object.ownStatus().state() != KeyState.TRASHED, "");
                     default -> isWholeKey() ? secretHalfOf(visible()) : visible();
                 });
+    }
+
+    /** Anybody can suspend a public key alone. If no version is to be resumed, the name means such keys. */
+    private List<HsmObject> orPublicKeys(List<HsmObject> toResume) {
+        return toResume.isEmpty() ? publicKeys(each -> each.ownStatus().state() == KeyState.SUSPENDED) : toResume;
     }
 
     /** After a repair, only a public key may be left with the plain label. A change of state by name must reach its private key. */
