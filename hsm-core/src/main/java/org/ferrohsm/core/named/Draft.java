@@ -139,9 +139,7 @@ final class Draft implements AutoCloseable {
     /** Whether the policy's administration decides on every change of a key. Its flags then do not bind the administration. */
     boolean isAdministered(HsmObject key) {
         return (authority == Authority.USER || authority == Authority.CHANGE)
-                && policy.filter(active -> active.policy().administersChangesOf(GovernedAction.facts(key))
-                                || LockedParts.privateKeyOf(session, active, key)
-                                        .isPresent())
+                && policy.filter(active -> LockedParts.isLocked(session, active, key))
                         .isPresent();
     }
 

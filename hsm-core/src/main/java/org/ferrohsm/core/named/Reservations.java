@@ -164,7 +164,7 @@ final class Reservations {
                 .filter(other -> !other.id().equals(part.id()) && !Version.isHidden(other) && !leaves.test(other))
                 .filter(other -> fits(other, part))
                 .anyMatch(other -> part.isKey()
-                        ? isCertain || policy.locksPublicKeys()
+                        ? isCertain || policy.locksParts()
                         : policy.covers(GovernedOperation.DESTROY, GovernedAction.facts(other)));
     }
 
@@ -218,7 +218,7 @@ final class Reservations {
     /** Why an object cannot get its CKA_ID. A key's newest public key and certificate count, whatever their labels. */
     Optional<Objection> toNewId(HsmObject object, Predicate<HsmObject> leaves) {
         Optional<Objection> foreign = toId(object);
-        if (foreign.isPresent() || object.holdsSecret() || (object.isKey() && !policy.locksPublicKeys())) {
+        if (foreign.isPresent() || object.holdsSecret() || (object.isKey() && !policy.locksParts())) {
             return foreign;
         }
         Holders keys = sameId(object);

@@ -32,15 +32,22 @@ public final class LockedParts {
 
     private LockedParts() {}
 
+    /** Whether the administration decides on every change of an object: a protected key, or such a part. */
+    public static boolean isLocked(Session session, ActivePolicy active, HsmObject object) {
+        return active.policy().administersChangesOf(GovernedAction.facts(object))
+                || privateKeyOf(session, active, object).isPresent()
+                || (active.policy().locksParts() && object.onToken() && isPrimaryKey(session, object));
+    }
+
     /**
      * The protected private key that a public key is a part of, if the administration decides on its changes.
      *
      * @throws org.ferrohsm.core.fault.HsmException USER_NOT_LOGGED_IN if only a login could tell
      */
-    public static Optional<KeyFacts> privateKeyOf(Session session, @Nullable ActivePolicy active, HsmObject object) {
+    static Optional<KeyFacts> privateKeyOf(Session session, @Nullable ActivePolicy active, HsmObject object) {
         if (active == null
                 || object.objectClass() != Cko.CKO_PUBLIC_KEY
-                || !active.policy().locksPublicKeys()
+                || !active.policy().locksParts()
                 || object.ownStatus().state().isHidden()) {
             return Optional.empty();
         }

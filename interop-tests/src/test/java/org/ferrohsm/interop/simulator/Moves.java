@@ -30,6 +30,7 @@ final class Moves {
                     Pkcs11Table.moves(),
                     AdminMoves.moves(),
                     Insiders.MOVES,
+                    UnguardedKeys.MOVES,
                     RowMoves.moves(),
                     List.of(
                             new Move("twins", Move.Player.CHECKS, SecrecyCheck::compareTwins),

@@ -165,8 +165,8 @@ public record PolicyDocument(
                 && administersUsesOf(key);
     }
 
-    /** Whether it protects keys, and a change of their public keys needs the administration's approval. */
-    public boolean locksPublicKeys() {
+    /** Whether it protects keys, and a change of their public keys and OpenPGP primary keys needs the administration's approval. */
+    public boolean locksParts() {
         return takesOnlyCleanKeys() && administered.contains(GovernedOperation.ATTRIBUTES);
     }
 
