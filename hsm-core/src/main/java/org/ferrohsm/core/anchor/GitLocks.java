@@ -19,10 +19,10 @@ final class GitLocks {
 
     private GitLocks() {}
 
-    /** Removes the old locks of the index and the branches. The caller must keep other nodes from running git meanwhile. */
+    /** Removes the old locks of the index and the references. The caller must keep other nodes from running git meanwhile. */
     static void removeStale(Path gitFolder) throws IOException {
         removeStale(gitFolder, 1);
-        removeStale(gitFolder.resolve("refs/heads"), Integer.MAX_VALUE);
+        removeStale(gitFolder.resolve("refs"), Integer.MAX_VALUE);
     }
 
     private static void removeStale(Path folder, int depth) throws IOException {
@@ -31,7 +31,8 @@ final class GitLocks {
                 Files.deleteIfExists(lock);
             }
         } catch (NoSuchFileException | UncheckedIOException e) {
-            // A linked working tree has no branches of its own, and a running git removes files. If a lock stays, git
+            // A linked working tree may have no references of its own, and a running git removes files. If a lock
+            // stays, git
             // names it.
         }
     }

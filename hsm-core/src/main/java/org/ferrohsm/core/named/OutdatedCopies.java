@@ -10,7 +10,6 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.SecretAttributes;
-import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.policy.KeyFacts;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
@@ -79,12 +78,6 @@ public record OutdatedCopies(KeyRecords records, ValueIndex index) implements Co
                                 former,
                                 SecretAttributes.none()))
                 : Optional.empty();
-    }
-
-    @Override
-    public boolean hasTrustedOriginal(TokenAccess access, HsmObject key) {
-        return index.withValuesOf(access, List.of(key)).get(0).stream()
-                .anyMatch(stored -> stored.attributes().flag(Cka.CKA_TRUSTED) && !Version.isHidden(stored));
     }
 
     private static boolean mayHaveOriginal(HsmObject key) {

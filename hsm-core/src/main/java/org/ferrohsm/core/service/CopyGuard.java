@@ -27,9 +27,6 @@ public interface CopyGuard {
      */
     Optional<HsmObject> destroyedOriginal(TokenAccess access, PolicyDocument policy, HsmObject key);
 
-    /** Whether a stored key with this one's value is trusted, and neither in the archive nor in the trash. Not to be called inside a transaction. */
-    boolean hasTrustedOriginal(TokenAccess access, HsmObject key);
-
     static HsmException refusal() {
         return Reason.POLICY_DENIED.because(
                 "a stored key with this value has come under stricter rules since the program got it: start again with the stored key");

@@ -51,7 +51,7 @@ public final class OfficerService {
     }
 
     /**
-     * Trusts a wrapping key or a certificate, or does so no longer. A key's stored copies lose the trust with it.
+     * Trusts a wrapping key or a certificate, or does so no longer.
      *
      * @param object its CKA_UNIQUE_ID
      * @throws org.ferrohsm.core.fault.HsmException OBJECT_HANDLE_INVALID if there is none; ACTION_PROHIBITED if others could
@@ -59,10 +59,6 @@ public final class OfficerService {
      */
     public void trust(Session session, String object, boolean trusted) {
         HsmObject before = one(session, object);
-        if (!trusted && before.isKey() && before.attributes().contains(Cka.CKA_TRUSTED)) {
-            withdrawTrust(session, before);
-            return;
-        }
         if (trusted
                 && before.objectClass() == Cko.CKO_PUBLIC_KEY
                 && before.attributes().flag(Cka.CKA_WRAP)) {
@@ -76,29 +72,6 @@ public final class OfficerService {
         HsmObject next = before.changed(after);
         keeper.requireSameRules(session, AuditAction.OBJECT_CHANGE, before, next);
         keeper.replace(session, before, next);
-    }
-
-    /** The key itself comes first, since a damaged row can fail the search for its copies. */
-    private void withdrawTrust(Session session, HsmObject key) {
-        distrust(session, key);
-        HsmObject changed = one(session, key.id().toString());
-        related(session.access(), changed, changed.objectClass()).stream()
-                .filter(copy -> copy.attributes().flag(Cka.CKA_TRUSTED)
-                        && copy.hasValueOf(changed)
-                        && Arrays.equals(
-                                copy.attributes().bytes(Cka.CKA_PUBLIC_KEY_INFO),
-                                changed.attributes().bytes(Cka.CKA_PUBLIC_KEY_INFO)))
-                .map(copy -> copy.id().toString())
-                .toList()
-                .forEach(id -> distrust(session, one(session, id)));
-    }
-
-    /** It ignores CKA_MODIFIABLE, which a program chooses for its copy. */
-    private void distrust(Session session, HsmObject key) {
-        AttributeSet after =
-                key.attributes().toBuilder().put(Cka.CKA_TRUSTED, false).build();
-        session.access().rules().changed(key.attributes(), after);
-        keeper.replace(session, key, key.changed(after));
     }
 
     private void requireThatPrivateHalfUnwraps(Session session, HsmObject open) {
