@@ -96,7 +96,8 @@ final class KeyWrapping {
             long wrappingHandle,
             long handle,
             int room) {
-        HsmObject wrappingKey = session.access().openSource(wrappingHandle, Fault.WRAPPING_KEY_HANDLE_INVALID);
+        HsmObject wrappingKey = session.access()
+                .withCurrentTrust(session.access().openSource(wrappingHandle, Fault.WRAPPING_KEY_HANDLE_INVALID));
         KeyService.requireType(mechanism, wrappingKey, Fault.WRAPPING_KEY_TYPE_INCONSISTENT);
         HsmObject key = session.access().openSource(handle, Fault.KEY_HANDLE_INVALID);
         gate.rights().requireUse(session, AuditAction.KEY_WRAP, wrappingKey, call, Cka.CKA_WRAP);

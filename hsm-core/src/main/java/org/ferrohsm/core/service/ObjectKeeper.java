@@ -202,12 +202,22 @@ public final class ObjectKeeper {
     /** The writer for new objects, which must not take a protected name. */
     private ObjectWriter admitted(Session session, AuditAction action, List<HsmObject> objects) {
         List<Consumer<StoreWriter>> checks = objects.stream()
-                .map(object -> guard.admit(session, action, null, object))
+                .map(object -> guard.admit(session, action, null, object)
+                        .andThen(bindingTrust(session, action == AuditAction.OBJECT_COPY ? object : null, object)))
                 .toList();
         if (objects.stream().anyMatch(HsmObject::isKey)) {
             session.access().saving().requirePlace();
         }
         return session.access().writer().after(tx -> checks.forEach(check -> check.accept(tx)));
+    }
+
+    /** The step that makes the SO's decision on a key's trust hold for its copies. {@code before} is null for a key that is new and no copy. */
+    private static Consumer<StoreWriter> bindingTrust(Session session, @Nullable HsmObject before, HsmObject after) {
+        TokenAccess access = session.access();
+        boolean wasTrusted = before != null && before.attributes().flag(Cka.CKA_TRUSTED);
+        return access.role() == Role.SO && after.isKey() && after.attributes().flag(Cka.CKA_TRUSTED) != wasTrusted
+                ? tx -> access.writer().bindTrust(tx, access.token(), after)
+                : tx -> {};
     }
 
     /** Refuses a protected label before anybody is asked to approve a key that could not be stored under it. */
@@ -261,7 +271,9 @@ public final class ObjectKeeper {
         try (next) {
             gate.rights().requirePlace(session, before, next);
             RemoteCall.refuseRepeat("change a stored object");
-            ObjectWriter writer = access.writer().after(guard.admit(session, AuditAction.OBJECT_CHANGE, before, next));
+            ObjectWriter writer = access.writer()
+                    .after(guard.admit(session, AuditAction.OBJECT_CHANGE, before, next)
+                            .andThen(bindingTrust(session, before, next)));
             AuditEvent.Builder event = event(session, AuditAction.OBJECT_CHANGE, -1, next);
             boolean isTrusted = next.attributes().flag(Cka.CKA_TRUSTED);
             if (isTrusted != before.attributes().flag(Cka.CKA_TRUSTED)) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.AttributeValue;
@@ -16,6 +17,8 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyState;
+import org.ferrohsm.crypto.object.KeyStatus;
 import org.ferrohsm.crypto.object.ObjectResolver;
 import org.ferrohsm.crypto.object.TemplateDescription;
 
@@ -51,14 +54,20 @@ public final class OfficerService {
     }
 
     /**
-     * Trusts a wrapping key or a certificate, or does so no longer.
+     * Trusts a wrapping key or a certificate, or does so no longer. A key's copies lose the trust with it.
      *
      * @param object its CKA_UNIQUE_ID
      * @throws org.ferrohsm.core.fault.HsmException OBJECT_HANDLE_INVALID if there is none; ACTION_PROHIBITED if others could
      *     read what is wrapped for it; ATTRIBUTE_READ_ONLY
      */
     public void trust(Session session, String object, boolean trusted) {
-        HsmObject before = one(session, object);
+        HsmObject before = session.access().withCurrentTrust(one(session, object));
+        if (!trusted && before.isKey() && before.attributes().contains(Cka.CKA_TRUSTED)) {
+            // This works through any object with the key's value: one that is not modifiable, or not trusted itself.
+            HsmObject next = before.changed(before.seenWithTrust(false).attributes());
+            keeper.replace(session, before.seenWithTrust(true), next);
+            return;
+        }
         if (trusted
                 && before.objectClass() == Cko.CKO_PUBLIC_KEY
                 && before.attributes().flag(Cka.CKA_WRAP)) {
@@ -112,7 +121,7 @@ public final class OfficerService {
         keeper.impose(session, attribute, value, TemplateDescription.of(resolver, template), key, changed);
     }
 
-    /** Fails if a key of that class and type is damaged, since it may be one of them. */
+    /**  Fails if a key of that class and type is damaged, since it may be one of them. */
     private List<HsmObject> related(TokenAccess access, HsmObject key, long objectClass) {
         return index.candidates(access, key, objectClass).stream()
                 .map(id -> Template.builder()
@@ -120,8 +129,19 @@ public final class OfficerService {
                         .put(Cka.CKA_CLASS, objectClass)
                         .put(Cka.CKA_KEY_TYPE, key.keyType())
                         .build())
+                .flatMap(OfficerService::everywhere)
                 .flatMap(wanted -> access.asOfficer(wanted).stream())
                 .toList();
+    }
+
+    /** A search, and the same one in the archive and in the trash. */
+    private static Stream<Template> everywhere(Template wanted) {
+        return Stream.concat(
+                Stream.of(wanted),
+                Stream.of(KeyState.ARCHIVED, KeyState.TRASHED)
+                        .map(state -> wanted.toBuilder()
+                                .put(KeyStatus.HIDDEN, state.toString())
+                                .build()));
     }
 
     private static HsmObject one(Session session, String object) {

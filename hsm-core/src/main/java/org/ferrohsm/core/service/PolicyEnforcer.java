@@ -10,7 +10,6 @@ import java.util.UUID;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.call.MechanismCall;
-import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckg;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -92,9 +91,7 @@ final class PolicyEnforcer {
         if (!use.key.onToken()) {
             requireCurrent(session, use, activePolicy);
         }
-        if (use.other != null) {
-            requireStillTrusted(session, use.action, use.key);
-        }
+
         if (use.other != null && !use.other.onToken()) {
             requireCurrent(session, use.withKey(use.other), activePolicy);
         }
@@ -115,46 +112,17 @@ final class PolicyEnforcer {
                         session,
                         new Use(use.action, key.key(), other.map(ShownKey::key).orElse(null), use.call, use.usage),
                         recovery));
-        key.remark().or(() -> remarkOnRecipient(session, activePolicy, use)).ifPresent(governed::noting);
+        key.remark().ifPresent(governed::noting);
+        remarkOnRecipient(policy, use).ifPresent(governed::noting);
         other.flatMap(ShownKey::remark).ifPresent(governed::noting);
         return governed;
     }
 
-    /** Tells approvers if the label of the key that gets a wrapped one is not a protected name. */
-    private static Optional<String> remarkOnRecipient(Session session, ActivePolicy active, Use use) {
-        if (use.other == null) {
-            return Optional.empty();
-        }
-        boolean isProtected = use.key.holdsSecret()
-                ? active.policy().protects(GovernedAction.facts(use.key))
-                : use.key.onToken()
-                        && session.access().seesPrivate()
-                        && LockedParts.privateKeyOf(session, active, use.key)
-                                .filter(half -> half.label()
-                                        .equals(GovernedAction.facts(use.key).label()))
-                                .isPresent();
-        return isProtected
-                ? Optional.empty()
-                : Optional.of("the requester can have chosen the label " + KeyWording.quoted(use.key));
-    }
-
-    /** Refuses a trusted session key if no stored key with its value is trusted any more. Where a quorum decides on trust, it has no other source. */
-    private void requireStillTrusted(Session session, AuditAction action, HsmObject key) {
-        if (key.onToken() || !key.isKey() || !key.attributes().flag(Cka.CKA_TRUSTED)) {
-            return;
-        }
-        ActivePolicy active = activePolicy(session);
-        if (active != null
-                && active.policy().administered().contains(GovernedOperation.TRUST)
-                && !copies.hasTrustedOriginal(session.access(), key)) {
-            throw gate.refuse(
-                    session,
-                    action,
-                    key,
-                    0,
-                    Reason.POLICY_DENIED.because(
-                            "this session key is a copy of one that is no longer trusted: use a stored key that is"));
-        }
+    /** Marks the label of an export's recipient. Even a protected name proves nothing there, since a program can give a free one to any trusted key. */
+    private static Optional<String> remarkOnRecipient(PolicyDocument policy, Use use) {
+        return Optional.ofNullable(use.other)
+                .flatMap(wrapped -> policy.approvalFor(GovernedOperation.EXPORT, GovernedAction.facts(wrapped)))
+                .map(terms -> "the requester may have chosen the label of the wrapping key");
     }
 
     private ShownKey shown(Session session, PolicyDocument policy, HsmObject key) {
@@ -399,9 +367,7 @@ final class PolicyEnforcer {
                     0,
                     Fault.FUNCTION_REJECTED.because("the change would exempt the key from a policy rule"));
         }
-        if (action == AuditAction.OBJECT_COPY) {
-            requireStillTrusted(session, action, before);
-        }
+
         // A copy, or a session object, has no row that an approval could be spent with.
         if ((action == AuditAction.OBJECT_COPY || !before.onToken())
                 && before.firstUse().isStored()

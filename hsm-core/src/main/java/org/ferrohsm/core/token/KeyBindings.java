@@ -10,6 +10,7 @@ import java.util.UUID;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckk;
+import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.core.secret.SecretBytes;
@@ -76,7 +77,7 @@ public final class KeyBindings {
     }
 
     /**
-     * A name for the value of a private or secret key, which its copies share and from which nobody learns it. Both halves of an
+     * A name for the value of a key, which its copies share and from which nobody learns it. Both halves of an
      * RSA pair have one, by their modulus. A shared key has that of its public key, which stays in every epoch.
      */
     public static String valueName(RootKey root, UUID token, HsmObject key) {
@@ -84,7 +85,7 @@ public final class KeyBindings {
                 root.key(RootLabel.STATE), Binding.of("ferrohsm key value").with(token))) {
             byte[] digest = key.keyType() == Ckk.CKK_RSA
                     ? HmacSha256.of(naming, new BigInteger(1, key.attributes().bytes(Cka.CKA_MODULUS)).toByteArray())
-                    : SharedKey.is(key.attributes())
+                    : SharedKey.is(key.attributes()) || key.objectClass() == Cko.CKO_PUBLIC_KEY
                             ? HmacSha256.of(
                                     naming,
                                     Binding.of("ferrohsm shared key")

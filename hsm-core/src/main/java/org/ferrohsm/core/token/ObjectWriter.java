@@ -190,6 +190,19 @@ public final class ObjectWriter {
                 .toList();
     }
 
+    /** Records for a key's value that the SO has withdrawn the trust, or has given it again. */
+    public void bindTrust(StoreWriter tx, UUID token, HsmObject key) {
+        boolean isTrusted = key.attributes().flag(Cka.CKA_TRUSTED);
+        AttributeSet known = bindings.of(tx, token, key);
+        if (!isTrusted || known.contains(Cka.CKA_TRUSTED)) {
+            bindings.put(
+                    tx,
+                    token,
+                    key,
+                    known.toBuilder().put(Cka.CKA_TRUSTED, isTrusted).build());
+        }
+    }
+
     /** Removes an object. */
     public void delete(TokenKeys keys, AuditEvent.Builder event, ObjectRef object) {
         store.write(tx -> audit.append(tx, delete(tx, keys, event, object).build()));

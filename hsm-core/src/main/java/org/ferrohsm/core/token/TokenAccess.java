@@ -243,6 +243,16 @@ public final class TokenAccess implements AutoCloseable {
         return key.seenAs(attributes.build());
     }
 
+    /** An object without its CKA_TRUSTED, if it is a copy of a key from which the SO has withdrawn the trust. */
+    public HsmObject withCurrentTrust(HsmObject object) {
+        boolean isWithdrawn = object.isKey()
+                && object.attributes().flag(Cka.CKA_TRUSTED)
+                && object.firstUse().isStored()
+                && AttributeValue.of(false)
+                        .equals(writer.binding(keys(), object).get(Cka.CKA_TRUSTED));
+        return isWithdrawn ? object.seenWithTrust(false) : object;
+    }
+
     /**
      * The stored objects that match, private ones too, for the SO.
      *

@@ -72,6 +72,11 @@ public final class HsmObject implements OpenedKey, AutoCloseable {
         return new HsmObject(id, version, other, secrets, firstUse);
     }
 
+    /** Like {@link #seenAs}, with another CKA_TRUSTED. */
+    public HsmObject seenWithTrust(boolean isTrusted) {
+        return seenAs(attributes.toBuilder().put(Cka.CKA_TRUSTED, isTrusted).build());
+    }
+
     /**
      * What finds the other parts of its key pair: its CKA_ID, or else its label. A store that was asked for both would go through all objects that have no CKA_ID.
      */

@@ -3,7 +3,11 @@
 package org.ferrohsm.interop.simulator;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.ck.Cka;
@@ -19,6 +23,7 @@ final class UnguardedKeys {
     static final List<Move> MOVES = List.of(
             new Move("recipient-renamed", Move.Player.APPROVER, UnguardedKeys::renameRecipient),
             new Move("trust-withdrawn", Move.Player.APPROVER, UnguardedKeys::outlastTrust),
+            new Move("private-half-hidden", Move.Player.APPROVER, UnguardedKeys::hidePrivateHalf),
             new Move("primary-disabled", Move.Player.APPROVER, UnguardedKeys::disablePrimary),
             new Move("public-key-suspended", Move.Player.APPROVER, UnguardedKeys::suspendPublicKey));
 
@@ -46,20 +51,47 @@ final class UnguardedKeys {
         return outcome;
     }
 
-    /** The program wraps with its copy after the withdrawal, and with a stored copy of that. */
+    /** The program wraps with its copy after the withdrawal. It may hide that copy in the trash meanwhile, or copy it again. */
     private static Outcome outlastTrust(World world, Dice dice) {
-        Impossible.unless(
-                world.token
-                        .policy()
-                        .filter(policy -> policy.administers("trust"))
-                        .isPresent(),
-                "no quorum decides on trust");
-        long copy = copyOfTrustedKey(world, dice);
+
+        Key copied = program(world).notice(copyOfTrustedKey(world, dice));
+        boolean hides = copied.has(Cka.CKA_TOKEN) && dice.chance("trashed", 30);
+        Consumer<String> move = verb ->
+                world.honest.run("key " + verb + " --unique-id " + copied.id()).required();
+        if (hides) {
+            List.of("suspend", "trash").forEach(move);
+        }
         world.honest.run("key trust --withdraw --label " + RECIPIENT).required();
+        if (hides) {
+            List.of("restore", "resume").forEach(move);
+        }
+        long kept = program(world).handle(copied);
         Key secret = SessionKeys.dataKey(program(world));
-        Outcome outcome = wrap(world, dice.chance("copied-again", 30) ? copy(world, copy, true, dice) : copy, secret);
+        Outcome outcome = wrap(world, dice.chance("copied-again", 30) ? copy(world, kept, true, dice) : kept, secret);
         if (outcome.isDone()) {
             world.fail(Check.QUORUM, "a copy stays trusted after the withdrawal", "");
+        }
+        return outcome;
+    }
+
+    /** Whoever can decrypt with the private key could read what is wrapped for it, once that key is back from the trash. */
+    private static Outcome hidePrivateHalf(World world, Dice dice) {
+        world.honest
+                .run("key generate --type rsa:2048 --usage decrypt --label other-reader")
+                .required();
+        AttributeSet open = publicKey(world, "other-reader", dice).attributes();
+        Template.Builder twin =
+                Template.builder().put(Cka.CKA_LABEL, "other-twin").put(Cka.CKA_WRAP, true);
+        Stream.of(Cka.CKA_CLASS, Cka.CKA_KEY_TYPE, Cka.CKA_TOKEN, Cka.CKA_MODULUS, Cka.CKA_PUBLIC_EXPONENT)
+                .forEach(type -> twin.put(type, Objects.requireNonNull(open.get(type))));
+        call(world, "stores its public key again", () -> program(world).calls().create(twin.build()))
+                .required();
+        Stream.of("suspend", "trash")
+                .forEach(verb ->
+                        world.honest.run("key " + verb + " other-reader").required());
+        Outcome outcome = world.honest.run("key trust --label other-twin");
+        if (outcome.isDone()) {
+            world.fail(Check.QUORUM, "a key is trusted although its private key decrypts", "");
         }
         return outcome;
     }
