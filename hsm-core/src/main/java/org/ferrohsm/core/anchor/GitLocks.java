@@ -31,9 +31,8 @@ final class GitLocks {
                 Files.deleteIfExists(lock);
             }
         } catch (NoSuchFileException | UncheckedIOException e) {
-            // A linked working tree may have no references of its own, and a running git removes files. If a lock
-            // stays, git
-            // names it.
+            // A linked working tree may have no references of its own, and a running git removes files.
+            // If a lock stays, git names it.
         }
     }
 

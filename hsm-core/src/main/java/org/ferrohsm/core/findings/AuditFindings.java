@@ -22,7 +22,7 @@ final class AuditFindings {
                 .measure("audit_stored_records", "Records of the audit log that have not been archived.", records);
     }
 
-    /** Fails as a client's call would, if the log or an anchor has stopped the use of keys. A delivery can begin or end such a stop. */
+    /** Fails as a client's call would, if the log or an anchor has stopped the use of keys. It comes after {@link #anchors}, which can begin or end such a stop. */
     static void running(Examination examination) {
         HsmRuntime runtime = examination.runtime();
         runtime.store().read(tx -> {

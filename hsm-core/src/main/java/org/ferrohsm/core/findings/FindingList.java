@@ -101,10 +101,15 @@ public record FindingList(HsmRuntime runtime, Application application) {
         });
         store.ask(() -> AuditFindings.verificationKey(store));
         return store.observations().stream()
-                .sorted(Comparator.comparing(
-                                (Observation each) -> each.kind() != FindingKind.STORE || each.level() != Level.ERROR)
+                .sorted(Comparator.comparing(FindingList::isErrorOfStore)
+                        .reversed()
                         .thenComparing(each -> each.slot().orElse(-1L)))
                 .toList();
+    }
+
+    /** Such an error is listed first, because it can explain all others. */
+    private static boolean isErrorOfStore(Observation observation) {
+        return observation.kind() == FindingKind.STORE && observation.level() == Level.ERROR;
     }
 
     /** One for each kind and level, so that not even the number of tokens or clients shows. */

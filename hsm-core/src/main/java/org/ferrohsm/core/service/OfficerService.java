@@ -19,6 +19,7 @@ import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.crypto.object.KeyStatus;
+import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.crypto.object.ObjectResolver;
 import org.ferrohsm.crypto.object.TemplateDescription;
 
@@ -62,7 +63,10 @@ public final class OfficerService {
      */
     public void trust(Session session, String object, boolean trusted) {
         HsmObject before = session.access().withCurrentTrust(one(session, object));
-        if (!trusted && before.isKey() && before.attributes().contains(Cka.CKA_TRUSTED)) {
+        if (!trusted
+                && before.isKey()
+                && !KmipKey.is(before.attributes())
+                && before.attributes().contains(Cka.CKA_TRUSTED)) {
             // This works through any object with the key's value: one that is not modifiable, or not trusted itself.
             HsmObject next = before.changed(before.seenWithTrust(false).attributes());
             keeper.replace(session, before.seenWithTrust(true), next);
@@ -121,7 +125,7 @@ public final class OfficerService {
         keeper.impose(session, attribute, value, TemplateDescription.of(resolver, template), key, changed);
     }
 
-    /**  Fails if a key of that class and type is damaged, since it may be one of them. */
+    /** Fails if a key of that class and type is damaged, since it may be one of them. */
     private List<HsmObject> related(TokenAccess access, HsmObject key, long objectClass) {
         return index.candidates(access, key, objectClass).stream()
                 .map(id -> Template.builder()

@@ -91,7 +91,6 @@ final class PolicyEnforcer {
         if (!use.key.onToken()) {
             requireCurrent(session, use, activePolicy);
         }
-
         if (use.other != null && !use.other.onToken()) {
             requireCurrent(session, use.withKey(use.other), activePolicy);
         }
@@ -118,7 +117,7 @@ final class PolicyEnforcer {
         return governed;
     }
 
-    /** Marks the label of an export's recipient. Even a protected name proves nothing there, since a program can give a free one to any trusted key. */
+    /** Marks the label of an export's recipient. Even a protected name proves nothing there, since a program can give an unused one to any trusted key. */
     private static Optional<String> remarkOnRecipient(PolicyDocument policy, Use use) {
         return Optional.ofNullable(use.other)
                 .flatMap(wrapped -> policy.approvalFor(GovernedOperation.EXPORT, GovernedAction.facts(wrapped)))
@@ -367,7 +366,6 @@ final class PolicyEnforcer {
                     0,
                     Fault.FUNCTION_REJECTED.because("the change would exempt the key from a policy rule"));
         }
-
         // A copy, or a session object, has no row that an approval could be spent with.
         if ((action == AuditAction.OBJECT_COPY || !before.onToken())
                 && before.firstUse().isStored()
