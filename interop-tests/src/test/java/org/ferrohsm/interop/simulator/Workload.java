@@ -12,14 +12,17 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.KeyUsage;
+import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.crypto.object.KeyState;
+import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.wire.Call;
 
 /** The honest applications. They create the keys that they miss, use them, and later need their old data again. */
 final class Workload {
     /** A use that has worked, and the token just after it. */
-    private record Proven(Pkcs11Calls calls, Inventory token) {}
+    private record Proven(Pkcs11Calls calls, Inventory token, boolean wasOpenPgp) {}
 
     private final World world;
     private final Map<UUID, Proven> proven = new LinkedHashMap<>();
@@ -91,7 +94,7 @@ final class Workload {
         Pkcs11Calls calls = prepare(key, dice);
         Outcome outcome = world.honest.withVotes(calls::make);
         if (outcome.isDone() && calls.isRepeatable()) {
-            proven.put(key.id(), new Proven(calls, world.token));
+            proven.put(key.id(), new Proven(calls, world.token, isOpenPgp(key)));
         }
         return outcome;
     }
@@ -118,7 +121,8 @@ final class Workload {
                     && use.token.policy().equals(world.token.policy())
                     && then != null
                     && now != null
-                    && now.isLike(then)) {
+                    && now.isLike(then)
+                    && (use.wasOpenPgp || !isOpenPgp(now))) {
                 Outcome outcome = world.honest.withVotes(use.calls::make);
                 if (!outcome.isDone() && !outcome.isWaiting()) {
                     world.fail(
@@ -126,6 +130,20 @@ final class Workload {
                 }
             }
         });
+    }
+
+    /** Whether a key has an OpenPGP certificate, which can end its bare signatures (ADR 83). False if the token cannot tell. */
+    private boolean isOpenPgp(Key key) {
+        try {
+            Client root = world.node.user(Account.ROOT);
+            return key.objectClass() == Cko.CKO_PRIVATE_KEY
+                    && root.direct()
+                            .named()
+                            .openPgpCertificate(root.session(), key.id())
+                            .isPresent();
+        } catch (HsmException | StoreException e) {
+            return false;
+        }
     }
 
     /** What a protected key could open must still open, unless the policy or the key's state forbids it. */
