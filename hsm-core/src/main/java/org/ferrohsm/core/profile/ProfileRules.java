@@ -16,6 +16,7 @@ import org.ferrohsm.crypto.mechanism.Mechanism;
 import org.ferrohsm.crypto.mechanism.NewKey;
 import org.ferrohsm.crypto.object.Defaults;
 import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyPurpose;
 import org.ferrohsm.crypto.object.Origin;
 import org.jspecify.annotations.Nullable;
 
@@ -72,9 +73,29 @@ public final class ProfileRules {
         return remembering(firstUses.preview());
     }
 
-    /** The same rules, under which a use with OAEP neither follows nor fixes the mechanism of its key pair. */
+    /** The same rules, for an unwrapping whose approvers read what {@link #mayOpenTemporaryKey} has found. */
     public ProfileRules withAnyOpener() {
-        return without(Rule.ONE_WAY_IN);
+        return remembering(FirstUses.NONE);
+    }
+
+    /** The same rules, under which a wrap with OAEP does not fix the mechanism of its key pair. */
+    public ProfileRules withoutNotingWraps() {
+        return remembering(new FirstUses() {
+            @Override
+            public KeyPurpose purpose(HsmObject key, KeyPurpose wanted) {
+                return firstUses.purpose(key, wanted);
+            }
+
+            @Override
+            public long opener(HsmObject half, long wanted) {
+                return firstUses.opener(half, wanted);
+            }
+
+            @Override
+            public FirstUses preview() {
+                return firstUses.preview();
+            }
+        });
     }
 
     /** Whether a use could open the temporary key of what CKM_RSA_AES_KEY_WRAP has wrapped for the pair. */

@@ -45,7 +45,9 @@ final class ProfileCheck {
         opensTemporaryKey = active != null
                 && usual.mayOpenTemporaryKey(use.key(), use.call().type(), use.usage())
                 && active.policy().asksEachTime(GovernedOperation.UNWRAP, GovernedAction.facts(use.key()));
-        rules = opensTemporaryKey || wrapsForQuorum(session, active, use) ? usual.withAnyOpener() : usual;
+        rules = opensTemporaryKey
+                ? usual.withAnyOpener()
+                : wrapsForQuorum(session, active, use) ? usual.withoutNotingWraps() : usual;
     }
 
     /** Approvers can always allow an unwrapping with OAEP, so such a wrap need not rule out the other mechanism. */
