@@ -108,6 +108,14 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
         admit(tx);
     }
 
+    /** The same in a transaction of its own. */
+    public void requireRunning() {
+        tree.store().read(tx -> {
+            requireRunning(tx);
+            return true;
+        });
+    }
+
     /**
      * Says that a checkpoint was due, and could not be made. If that lasts, nothing new is begun, because no anchor would show that it was undone.
      * An outage of the store does not count, since it adds no records. Nor does a full disk, whose remedy needs some.

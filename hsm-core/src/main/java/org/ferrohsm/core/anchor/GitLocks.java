@@ -9,7 +9,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.stream.Stream;
 
 /** The lock files that git leaves in a repository if it is killed. It never removes them, and refuses to commit while they are there. */
@@ -21,14 +20,16 @@ final class GitLocks {
 
     /** Removes the old locks of the index and the references. The caller must keep other nodes from running git meanwhile. */
     static void removeStale(Path gitFolder) throws IOException {
-        removeStale(gitFolder, 1);
-        removeStale(gitFolder.resolve("refs"), Integer.MAX_VALUE);
+        removeStale(gitFolder, gitFolder, 1);
+        removeStale(gitFolder, gitFolder.resolve("refs"), Integer.MAX_VALUE);
     }
 
-    private static void removeStale(Path folder, int depth) throws IOException {
-        try (Stream<Path> locks = Files.find(folder, depth, GitLocks::isStale)) {
+    private static void removeStale(Path gitFolder, Path folder, int depth) throws IOException {
+        try (Stream<Path> locks = Files.find(folder, depth, GitLocks::isLock)) {
             for (Path lock : locks.toList()) {
-                Files.deleteIfExists(lock);
+                if (isStale(lock, gitFolder)) {
+                    Files.deleteIfExists(lock);
+                }
             }
         } catch (NoSuchFileException | UncheckedIOException e) {
             // A linked working tree may have no references of its own, and a running git removes files.
@@ -36,11 +37,20 @@ final class GitLocks {
         }
     }
 
-    /** A clock is often wrong after a power cut, so a lock from the future is stale too. */
-    private static boolean isStale(Path file, BasicFileAttributes attributes) {
-        Duration age = Duration.between(attributes.lastModifiedTime().toInstant(), Instant.now());
-        return attributes.isRegularFile()
-                && file.toString().endsWith(".lock")
-                && age.abs().compareTo(STALE_AFTER) > 0;
+    private static boolean isLock(Path file, BasicFileAttributes attributes) {
+        return attributes.isRegularFile() && file.toString().endsWith(".lock");
+    }
+
+    /** Compares a lock with a new file, since the file system's clock has dated it. After a power cut, a lock can be from the future. */
+    private static boolean isStale(Path lock, Path gitFolder) throws IOException {
+        Path fresh = Files.createTempFile(gitFolder, "ferrohsm-now", "");
+        try {
+            Duration age = Duration.between(
+                    Files.getLastModifiedTime(lock).toInstant(),
+                    Files.getLastModifiedTime(fresh).toInstant());
+            return age.abs().compareTo(STALE_AFTER) > 0;
+        } finally {
+            Files.delete(fresh);
+        }
     }
 }

@@ -24,11 +24,7 @@ final class AuditFindings {
 
     /** Fails as a client's call would, if the log or an anchor has stopped the use of keys. It comes after {@link #anchors}, which can begin or end such a stop. */
     static void running(Examination examination) {
-        HsmRuntime runtime = examination.runtime();
-        runtime.store().read(tx -> {
-            runtime.anchoring().requireRunning(tx);
-            return true;
-        });
+        examination.runtime().anchoring().requireRunning();
     }
 
     /** A thorough look sends each anchor a checkpoint, since nothing else shows that it accepts one. */
