@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.ferrohsm.platform.PrivateFiles;
 
 /** The lock files that git leaves in a repository if it is killed. It never removes them, and refuses to commit while they are there. */
 final class GitLocks {
@@ -43,7 +44,7 @@ final class GitLocks {
 
     /** Compares a lock with a new file, since the file system's clock has dated it. After a power cut, a lock can be from the future. */
     private static boolean isStale(Path lock, Path gitFolder) throws IOException {
-        Path fresh = Files.createTempFile(gitFolder, "ferrohsm-now", "");
+        Path fresh = PrivateFiles.createTempFile(gitFolder, "ferrohsm-now");
         try {
             Duration age = Duration.between(
                     Files.getLastModifiedTime(lock).toInstant(),
