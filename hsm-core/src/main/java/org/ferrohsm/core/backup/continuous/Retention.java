@@ -26,6 +26,9 @@ final class Retention {
 
     private static final Duration YOUNG = Duration.ofHours(1);
 
+    /** The file beside a full backup that names the chain's parent. Chains of earlier releases have none. */
+    private static final String LINEAGE = "lineage";
+
     private final SenderParts parts;
     private final Place place;
     private final PlaceRows rows;
@@ -62,7 +65,7 @@ final class Retention {
             if (old.endedMillis() == 0 || hasErasedSecret(old.chain(), current, erased)) {
                 due.add(old);
             } else if (isLastWithItsSeals(old, earlier, current)) {
-                if (place.list(old.chain().prefix()).isEmpty()) {
+                if (files(old.chain()).isEmpty()) {
                     due.add(old);
                 } else {
                     keptForSeals = old.chain().prefix();
@@ -142,13 +145,18 @@ final class Retention {
                                 && later.chain().start().seals().containsAll(seals));
     }
 
-    /** Deletes from the end, so what an interruption or a lock leaves is still a chain. */
-    private void delete(Chain chain, Runnable beforeEach) throws IOException {
-        List<ChainFile> files = place.list(chain.prefix()).stream()
+    /** Its full backup and increments, the last one first. */
+    private List<ChainFile> files(Chain chain) throws PlaceException {
+        return place.list(chain.prefix()).stream()
                 .map(item -> ChainFile.parse(item.name()))
                 .flatMap(Optional::stream)
                 .sorted(Comparator.comparingLong(ChainFile::number).reversed())
                 .toList();
+    }
+
+    /** Deletes from the end, so what an interruption or a lock leaves is still a chain. */
+    private void delete(Chain chain, Runnable beforeEach) throws IOException {
+        List<ChainFile> files = files(chain);
         // A process may have added one more file, and ended before it could note that.
         boolean isForeign =
                 !files.isEmpty() && files.get(0).number() > chain.end().number() + 1;
@@ -156,6 +164,9 @@ final class Retention {
             for (ChainFile file : isForeign ? List.<ChainFile>of() : files) {
                 beforeEach.run();
                 place.delete(file.name());
+            }
+            if (!isForeign) {
+                place.delete(chain.prefix() + LINEAGE);
             }
         } catch (PlaceException e) {
             if (e.kind() == PlaceException.Kind.LOCKED) {

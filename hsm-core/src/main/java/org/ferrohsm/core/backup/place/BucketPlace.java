@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.ferrohsm.core.anchor.AnchorSettings;
 import org.ferrohsm.core.backup.place.PlaceException.Kind;
 import org.ferrohsm.core.http.HttpAnswer;
@@ -54,18 +55,36 @@ public final class BucketPlace implements Place {
     @Override
     public List<Item> list(String prefix) throws PlaceException {
         List<Item> items = new ArrayList<>();
+        eachPage("", prefix, xml -> Bucket.elements(xml, "Contents")
+                .forEach(found -> item(found, prefix).ifPresent(items::add)));
+        items.sort(Comparator.comparing(Item::name));
+        return items;
+    }
+
+    @Override
+    public List<String> folders(String prefix) throws PlaceException {
+        List<String> paths = new ArrayList<>();
+        eachPage("delimiter=%2F&", prefix, xml -> {
+            Bucket.elements(xml, "CommonPrefixes")
+                    .forEach(found -> Bucket.text(found, "Prefix").ifPresent(paths::add));
+            // A server that ignores the delimiter lists the files instead.
+            Bucket.elements(xml, "Contents")
+                    .forEach(found -> Bucket.text(found, "Key").ifPresent(paths::add));
+        });
+        return FileNames.folders(bucket.prefix + prefix, paths.stream());
+    }
+
+    private void eachPage(String delimiter, String prefix, Consumer<String> reader) throws PlaceException {
         String next = "";
         for (int page = 0; page < MAX_PAGES; page++) {
-            HttpAnswer answer = bucket.get(next + "list-type=2&prefix=" + S3Requests.value(bucket.prefix + prefix));
+            HttpAnswer answer = bucket.get(next + delimiter + "list-type=2&prefix=" + S3Requests.value(bucket.prefix + prefix));
             String xml = Bucket.body(answer);
             if (answer.status() != 200 || !xml.contains("</ListBucketResult>")) {
                 throw bucket.refused("list the files", answer);
             }
-            Bucket.elements(xml, "Contents")
-                    .forEach(found -> item(found, prefix).ifPresent(items::add));
+            reader.accept(xml);
             if (!xml.contains("<IsTruncated>true<")) {
-                items.sort(Comparator.comparing(Item::name));
-                return items;
+                return;
             }
             String token = Bucket.text(xml, "NextContinuationToken")
                     .orElseThrow(() -> bucket.refused("list all files", answer));

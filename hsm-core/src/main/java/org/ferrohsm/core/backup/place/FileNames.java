@@ -3,7 +3,9 @@
 package org.ferrohsm.core.backup.place;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The rule for the names of a place's files, which keeps each of them inside the place. */
 final class FileNames {
@@ -23,5 +25,15 @@ final class FileNames {
             throw new IllegalArgumentException("not a name for a file in a place: " + name);
         }
         return name;
+    }
+
+    /** The sorted names of the folders directly below {@code prefix} that these paths lead through. */
+    static List<String> folders(String prefix, Stream<String> paths) {
+        return paths.filter(path -> path.startsWith(prefix) && path.indexOf('/', prefix.length()) >= 0)
+                .map(path -> path.substring(prefix.length(), path.indexOf('/', prefix.length())))
+                .filter(FileNames::isValid)
+                .distinct()
+                .sorted()
+                .toList();
     }
 }

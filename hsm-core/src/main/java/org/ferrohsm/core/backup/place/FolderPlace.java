@@ -4,6 +4,7 @@ package org.ferrohsm.core.backup.place;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
@@ -22,6 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.ferrohsm.audit.log.DurableFiles;
 import org.ferrohsm.core.backup.place.PlaceException.Kind;
 import org.ferrohsm.platform.Durable;
@@ -83,6 +86,21 @@ public final class FolderPlace implements Place {
         }
         items.sort(Comparator.comparing(Item::name));
         return items;
+    }
+
+    @Override
+    public List<String> folders(String prefix) throws PlaceException {
+        requireSetUp();
+        Path parent = prefix.isEmpty() ? folder : file(prefix.substring(0, prefix.length() - 1));
+        try (Stream<Path> children = Files.list(parent)) {
+            return FileNames.folders("", children.filter(Files::isDirectory).map(child -> child.getFileName() + "/"));
+        } catch (NoSuchFileException | NotDirectoryException e) {
+            return List.of();
+        } catch (UncheckedIOException e) {
+            throw failure("read", Objects.requireNonNull(e.getCause()));
+        } catch (IOException e) {
+            throw failure("read", e);
+        }
     }
 
     private void collect(String parent, String prefix, List<Item> items) throws IOException {

@@ -33,6 +33,14 @@ public interface Place {
     /** The files whose names begin with {@code prefix}, sorted by name. */
     List<Item> list(String prefix) throws PlaceException;
 
+    /**
+     * The sorted names of the folders directly below {@code prefix}, which is empty or ends with a slash. A folder may be empty. In a
+     * real place, the cost does not grow with the files in them.
+     */
+    default List<String> folders(String prefix) throws PlaceException {
+        return FileNames.folders(prefix, list(prefix).stream().map(Item::name));
+    }
+
     /** A file's bytes. */
     InputStream read(String name) throws PlaceException;
 

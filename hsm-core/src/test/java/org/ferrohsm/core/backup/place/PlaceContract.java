@@ -54,6 +54,19 @@ abstract class PlaceContract {
     }
 
     @Test
+    void only_the_folders_directly_below_a_prefix_are_listed() throws IOException {
+        Place place = place();
+        for (String name : List.of("b/1/x", "a/2/x", "a/1/y", "a/1/z", "a/file", "a-b/x", "ab")) {
+            place.add(name, ONE);
+        }
+
+        assertEquals(List.of("a", "a-b", "b"), place.folders(""));
+        assertEquals(List.of("1", "2"), place.folders("a/"));
+        assertEquals(List.of(), place.folders("a/1/"));
+        assertEquals(List.of(), place.folders("c/"));
+    }
+
+    @Test
     void a_file_can_be_added_again_but_never_changed() throws IOException {
         Place place = place();
         place.add("a/x", ONE);
