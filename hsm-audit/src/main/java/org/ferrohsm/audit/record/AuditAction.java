@@ -144,5 +144,9 @@ public enum AuditAction {
     /** An evidence archive was collected; the request hash is that of its list of files. */
     EVIDENCE,
     /** A token is here again as a backup had it; the log that it was in ended there. */
-    RESTORE
+    RESTORE,
+    /** The store had another history, and goes on without its records. */
+    LOG_FORK,
+    /** {@code store resume} has changed a token, or has ended its open requests. */
+    RESUME
 }
