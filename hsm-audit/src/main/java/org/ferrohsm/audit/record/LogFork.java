@@ -16,6 +16,9 @@ import java.util.UUID;
  * @param head its last leaf hash, or else the root of its last checkpoint, in hexadecimal
  */
 public record LogFork(UUID log, long from, long end, String head, Outcome outcome) {
+    /** The detail of a record that is repeated in a new segment: when the first one was written, in milliseconds since 1970. */
+    public static final String FIRST_RECORDED = "first-recorded";
+
     /** Why this history may go on. */
     public enum Outcome {
         /** The other one has only records of use. */
@@ -24,6 +27,15 @@ public record LogFork(UUID log, long from, long end, String head, Outcome outcom
         TAKEN,
         /** {@code store resume} has set it aside. */
         ASIDE;
+
+        /** For people, as a clause about the other history. */
+        public String reason() {
+            return switch (this) {
+                case USES -> "it differs only by uses of keys";
+                case TAKEN -> "its changes were taken over";
+                case ASIDE -> "it was set aside";
+            };
+        }
 
         @Override
         public String toString() {

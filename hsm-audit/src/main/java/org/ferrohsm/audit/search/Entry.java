@@ -73,6 +73,7 @@ record Entry(long seq, byte[] encoded, long time, @Nullable UUID boot, byte[] pr
             "LOG_START",
             "LOG_SEGMENT",
             "LOG_PRUNE",
+            "LOG_FORK",
             "TOKEN_STATE",
             "ENTRY_STATE",
             "CLOCK_SET",

@@ -15,6 +15,7 @@ final class MainEvents {
     /** The records about the log and the store that somebody should look at. */
     private static final Set<AuditAction> ALARMING = Set.of(
             AuditAction.LOG_PRUNE,
+            AuditAction.LOG_FORK,
             AuditAction.CLOCK_SET,
             AuditAction.ANCHOR_AWAY,
             AuditAction.OBJECT_DAMAGED,

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.LogFork;
 
 /** What each operation is called. In a phrase, {@code {key}} stands for the key, and other names in braces for details. */
 final class Verbs {
@@ -72,6 +73,8 @@ final class Verbs {
             BACKUP_PLACE     configured   use         {place} for backups[: {change}]
             EVIDENCE         collected    collect     evidence for an audit
             RESTORE          restored     restore     a token from a backup
+            RESUME           resumed      resume      the store after another history[: {change}]
+            LOG_FORK         went         go          on without another history of the store[, which has {end} records]
             LOG_CREATE       began        begin       this log
             LOG_START        started      start       a program[, {program}]
             LOG_SEGMENT      began        begin       a new segment of the log
@@ -126,7 +129,15 @@ final class Verbs {
                 && entry.objects().isEmpty()) {
             return new Verb("made a session copy of an object", "make a session copy of an object");
         }
-        return recorded(operation);
+        return LogFork.of(entry.event()).map(fork -> forked(entry, fork)).orElseGet(() -> recorded(operation));
+    }
+
+    private static Verb forked(Entry entry, LogFork fork) {
+        Verb verb = recorded(AuditAction.LOG_FORK.name());
+        String rest = ": " + fork.outcome().reason();
+        return new Verb(
+                (entry.text(LogFork.FIRST_RECORDED).isEmpty() ? "" : "repeated that it ") + verb.past + rest,
+                verb.infinitive + rest);
     }
 
     /** The phrase after "asked to". */
