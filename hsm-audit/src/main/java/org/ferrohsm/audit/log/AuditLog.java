@@ -36,6 +36,8 @@ public final class AuditLog implements AutoCloseable {
     public static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(5);
 
     private static final int KEY_LENGTH = 32;
+    private static final String WRONG_END =
+            "the audit log does not end where its head says: follow docs/runbooks/damaged-store.md";
 
     private final TokenStore store;
     private final AuditSettings settings;
@@ -202,10 +204,10 @@ public final class AuditLog implements AutoCloseable {
         guard.contradicted(reason);
     }
 
-    /** Fails if the log has gone back, or an anchor contradicts it. */
+    /** Fails if the log takes no records, or an anchor contradicts it. */
     void requireRunning(StoreReader tx) {
         guard.requireUncontradicted();
-        head(tx);
+        requireAppendable(tx);
     }
 
     /** The same for a use that writes no record. It rarely has to read. */
@@ -216,6 +218,18 @@ public final class AuditLog implements AutoCloseable {
         } catch (StoreException e) {
             throw AuditFaults.of(e);
         }
+    }
+
+    /** Fails as an append would, if the log has gone back or its end is damaged. */
+    public void requireAppendable(StoreReader tx) {
+        if (head(tx).count() != tx.lastAudit().orElse(-1) + 1) {
+            throw Fault.DEVICE_ERROR.because(WRONG_END);
+        }
+    }
+
+    /** Fails if the stored key does not open. This process may still have it in memory, but no other could get it. */
+    void requireStoredKey(StoreReader tx) {
+        ChainState.load(tx, head(tx).encode(), settings.key(), epochLength).close();
     }
 
     void passedAt(long revision) {
@@ -296,7 +310,7 @@ public final class AuditLog implements AutoCloseable {
         try {
             tx.appendAudit(new AuditRow(state.count(), record, state.key().mac(leaf)));
         } catch (StoreConflictException e) {
-            throw Fault.DEVICE_ERROR.because("the audit log does not end where its head says", e);
+            throw Fault.DEVICE_ERROR.because(WRONG_END, e);
         }
         cached = state.after(leaf, epochLength);
         return cached;

@@ -55,9 +55,17 @@ public final class PinGuard {
      *
      * @param user whose counter it uses
      * @param mayRemember whether the slow hash may be skipped for a PIN that was right a short while ago
+     * @param precondition runs before the try is counted. It refuses every PIN alike if {@code onSuccess} could not run, since
+     *     a right one would then stay counted
      * @param onSuccess runs in the transaction that takes the try back
      */
-    record Try(UUID token, Holder holder, Quota user, boolean mayRemember, Consumer<StoreWriter> onSuccess) {}
+    record Try(
+            UUID token,
+            Holder holder,
+            Quota user,
+            boolean mayRemember,
+            Consumer<StoreReader> precondition,
+            Consumer<StoreWriter> onSuccess) {}
 
     /** A new PIN, hashed already: {@link #setPin} only writes it down. */
     public record NewPin(UUID token, Holder holder, byte[] wrapped) {}
@@ -86,7 +94,7 @@ public final class PinGuard {
 
     /** Like {@link #unlock(UUID, Holder, SecretBytes)}, for the user with this quota; PIN_LOCKED also while that user has to pause. */
     public SecretBytes unlock(UUID token, Holder holder, SecretBytes pin, Quota user) {
-        return unlock(new Try(token, holder, user, false, tx -> {}), pin);
+        return unlock(new Try(token, holder, user, false, tx -> {}, tx -> {}), pin);
     }
 
     SecretBytes unlock(Try wanted, SecretBytes pin) {
@@ -98,7 +106,7 @@ public final class PinGuard {
 
     private SecretBytes attempt(Try wanted, SecretBytes pin, PinQueues.Turn turn) {
         while (true) {
-            byte[] wrapped = reserve(wanted.token, wanted.holder, wanted.user);
+            byte[] wrapped = reserve(wanted);
             SecretBytes tokenKey;
             try {
                 tokenKey = turn.unwrap(pin, wrapped, () -> unwrap(wanted, pin, wrapped));
@@ -279,8 +287,12 @@ public final class PinGuard {
         new AccountTries(token, holder).clear(tx);
     }
 
-    private byte[] reserve(UUID token, Holder holder, Quota user) {
+    private byte[] reserve(Try wanted) {
+        UUID token = wanted.token;
+        Holder holder = wanted.holder;
+        Quota user = wanted.user;
         return store.write(tx -> {
+            wanted.precondition.accept(tx);
             PinRow row = PinRow.read(tx, token, key());
             PinRow.Pin pin = row.pin(holder);
             if (!pin.initialized()) {
