@@ -31,8 +31,13 @@ final class AnchorFiles {
 
     /** The last notes of {@code origin} in a file; none if it does not exist. */
     static List<SignedNote> recent(Path file, String origin) throws IOException {
+        return backTo(0, file, origin);
+    }
+
+    /** The same, and further back until one has the size {@code compared}. */
+    static List<SignedNote> backTo(long compared, Path file, String origin) throws IOException {
         try (FileChannel channel = FileChannel.open(file)) {
-            return recent(channel, origin);
+            return backTo(compared, channel, origin);
         } catch (NoSuchFileException e) {
             return List.of();
         }
@@ -40,22 +45,33 @@ final class AnchorFiles {
 
     /** Reads only the end of the file, and further back if other logs have written there. */
     static List<SignedNote> recent(FileChannel file, String origin) throws IOException {
-        List<SignedNote> found = new ArrayList<>();
+        return backTo(0, file, origin);
+    }
+
+    private static List<SignedNote> backTo(long compared, FileChannel file, String origin) throws IOException {
+        List<SignedNote> found = List.of();
         long size = file.size();
         long start = size;
-        for (int window = FIRST_WINDOW; found.isEmpty() && start > 0 && window <= LAST_WINDOW; window *= 8) {
+        for (int window = FIRST_WINDOW; !Arrivals.reach(found, origin, compared) && start > 0 && window <= LAST_WINDOW; window *= 8) {
             start = Math.max(0, size - window);
             // Starts with text, so that no bytes from the middle of the file are taken for a byte-order mark.
             InputStream tail = new SequenceInputStream(
                     new ByteArrayInputStream("\n\n".getBytes(StandardCharsets.UTF_8)),
                     new ByteArrayInputStream(
                             Channels.newInputStream(file.position(start)).readNBytes(window)));
-            try (TextLines lines = TextLines.openDamaged("the anchor", tail, SignedNote.MAX_LENGTH)) {
-                NoteScanner notes = new NoteScanner(lines);
-                for (SignedNote note = notes.next(); note != null; note = notes.next()) {
-                    if (note.claimedSize(origin) > 0) {
-                        found.add(note);
-                    }
+            found = notes(tail, origin);
+        }
+        return found;
+    }
+
+    /** All notes of {@code origin} in a stream, which it closes. */
+    static List<SignedNote> notes(InputStream in, String origin) throws IOException {
+        List<SignedNote> found = new ArrayList<>();
+        try (TextLines lines = TextLines.openDamaged("the anchor", in, SignedNote.MAX_LENGTH)) {
+            NoteScanner notes = new NoteScanner(lines);
+            for (SignedNote note = notes.next(); note != null; note = notes.next()) {
+                if (note.claimedSize(origin) > 0) {
+                    found.add(note);
                 }
             }
         }

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.ferrohsm.audit.log.Anchor;
@@ -104,10 +105,26 @@ final class FileAnchor implements Anchor {
             if (Files.notExists(file.toAbsolutePath().resolveSibling(""))) {
                 throw new NoSuchFileException(file.toString());
             }
-            return Optional.of(recent(origin));
+            List<SignedNote> last = recent(origin);
+            return Optional.of(
+                    last.isEmpty() || Arrivals.reach(last, origin, compared)
+                            ? last
+                            : Arrivals.before(last, backTo(compared, origin), origin, compared));
         } catch (IOException e) {
             throw AnchorFiles.cannotWrite(file, e);
         }
+    }
+
+    /** A copy of the store that has pruned its log has moved this history's checkpoints to a closed part too. */
+    private List<SignedNote> backTo(long compared, String origin) throws IOException {
+        List<SignedNote> notes = new ArrayList<>(AnchorFiles.backTo(compared, file, origin));
+        if (!Arrivals.reach(notes, origin, compared)) {
+            List<Path> closed = new FileParts(file.toRealPath()).closedAfter(origin, compared);
+            if (!closed.isEmpty()) {
+                notes.addAll(0, AnchorFiles.backTo(compared, closed.get(0), origin));
+            }
+        }
+        return notes;
     }
 
     @Override

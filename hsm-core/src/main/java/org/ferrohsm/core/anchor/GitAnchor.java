@@ -9,7 +9,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.ferrohsm.audit.log.Anchor;
@@ -28,6 +27,11 @@ import org.jspecify.annotations.Nullable;
 final class GitAnchor implements Anchor {
     /** Another machine can push between a fetch and the next push. */
     private static final int MAX_PUSHES = 5;
+
+    /** How many commits are read to find the checkpoint of the last comparison, at first and at most. */
+    private static final int FEW_COMMITS = 16;
+
+    private static final int MOST_COMMITS = 4096;
 
     private final String name;
     private final Path repository;
@@ -53,9 +57,10 @@ final class GitAnchor implements Anchor {
 
     @Override
     public void keep(Statement statement) throws AnchorException, InterruptedException {
-        try (FileChannel turn = openLock()) {
+        Path folder = gitFolder();
+        try (FileChannel turn = openLock(folder)) {
             AnchorFiles.lock(turn);
-            GitLocks.removeStale(gitFolder());
+            GitLocks.removeStale(folder);
             commit(statement);
             if (remote != null) {
                 publish(statement, new GitRemote(git, remote.url()));
@@ -67,27 +72,43 @@ final class GitAnchor implements Anchor {
 
     @Override
     public Optional<List<SignedNote>> fetch(String origin, long compared) throws AnchorException, InterruptedException {
-        try (FileChannel turn = openLock()) {
+        try (FileChannel turn = openLock(gitFolder())) {
             AnchorFiles.lock(turn);
-            List<SignedNote> notes = new ArrayList<>(recent(origin));
-            if (remote != null) {
-                GitRemote server = new GitRemote(git, remote.url());
-                if (server.hasBranch()) {
-                    server.fetch(origin);
-                    notes.addAll(server.notes(fileOf(origin), origin));
-                }
+            if (remote == null) {
+                return Optional.of(withEarlier(recent(origin), "HEAD", origin, compared));
             }
-            return Optional.of(notes);
+            GitRemote server = new GitRemote(git, remote.url());
+            List<SignedNote> last = List.of();
+            if (server.hasBranch()) {
+                server.fetch(origin);
+                last = server.notes(fileOf(origin), origin);
+            }
+            // The working tree is not what the server has. It counts only before the first push, when nothing can be lost.
+            return Optional.of(
+                    last.isEmpty() && server.isNew() ? recent(origin) : withEarlier(last, "FETCH_HEAD", origin, compared));
         } catch (IOException e) {
             throw AnchorFiles.cannotWrite(repository, e);
         }
+    }
+
+    /** The file has one checkpoint, so that of another history takes the place of this one's. */
+    private List<SignedNote> withEarlier(List<SignedNote> last, String tip, String origin, long compared)
+            throws IOException, InterruptedException, AnchorException {
+        if (last.isEmpty()) {
+            return last;
+        }
+        List<SignedNote> arrived = GitHistory.lastNotes(git, tip, FEW_COMMITS, origin);
+        if (!Arrivals.reach(arrived, origin, compared)) {
+            arrived = GitHistory.lastNotes(git, tip, MOST_COMMITS, origin);
+        }
+        return Arrivals.before(last, arrived, origin, compared);
     }
 
     @Override
     public void closeBefore(Boundary boundary) throws AnchorException, InterruptedException {
         String origin = boundary.checkpoint().origin();
         GitParts parts = new GitParts(git);
-        try (FileChannel turn = openLock()) {
+        try (FileChannel turn = openLock(gitFolder())) {
             AnchorFiles.lock(turn);
             if (parts.tags(remote == null ? "." : remote.url()).stream()
                     .anyMatch(tag -> tag.origin().equals(origin)
@@ -110,13 +131,17 @@ final class GitAnchor implements Anchor {
     }
 
     /** git does not wait for its own locks, so processes take turns by this one. */
-    private FileChannel openLock() throws IOException, InterruptedException, AnchorException {
-        Path file = gitFolder().resolve("ferrohsm-anchor");
+    private static FileChannel openLock(Path gitFolder) throws IOException {
+        Path file = gitFolder.resolve("ferrohsm-anchor");
         return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
     }
 
-    private Path gitFolder() throws IOException, InterruptedException, AnchorException {
-        return repository.resolve(lastLine(git.run("rev-parse", "--git-dir")));
+    private Path gitFolder() throws InterruptedException, AnchorException {
+        try {
+            return repository.resolve(lastLine(git.run("rev-parse", "--git-dir")));
+        } catch (IOException e) {
+            throw AnchorFiles.cannotWrite(repository, e);
+        }
     }
 
     /** Warnings come before the answer. */
@@ -150,7 +175,7 @@ final class GitAnchor implements Anchor {
                 }
             }
             server.fetch(origin);
-            // Another node of this store may have pushed, but a diverged copy of it must not share its history.
+            // Another node of this store may have pushed, or a copy of it, which the log must have on record.
             statement.requireMatch(server.notes(fileOf(origin), origin));
             server.catchUp();
             commit(statement);

@@ -17,6 +17,8 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ferrohsm.audit.log.AnchorException;
+import org.ferrohsm.audit.tlog.SignedNote;
+import org.ferrohsm.platform.PrivateFiles;
 
 /**
  * Finds every version of every log's file in a repository: on all branches and all sides of merges, parents first. The dates of commits
@@ -60,6 +62,24 @@ final class GitHistory {
             history.walk(commits, changes, out);
         }
         return history.forked;
+    }
+
+    /** A log's notes in the last {@code commits} up to {@code tip}, oldest first. An auditor cannot rely on that order. */
+    static List<SignedNote> lastNotes(Git git, String tip, int commits, String origin)
+            throws IOException, InterruptedException, AnchorException {
+        List<String> versions = git
+                .lines("log", "-" + commits, "--reverse", "--format=", "--raw", "--root", "--no-abbrev", "--no-renames", "--ignore-missing", tip, "--")
+                .stream()
+                .map(CHANGE::matcher)
+                .filter(change -> change.matches() && !change.group(1).matches("0+") && origin.endsWith(change.group(2)))
+                .map(change -> change.group(1) + " " + origin + "\n")
+                .toList();
+        Path list = PrivateFiles.createTempFile("ferrohsm-git");
+        try (GitNotes notes = new GitNotes(git, Files.writeString(list, String.join("", versions)))) {
+            return AnchorFiles.notes(notes, origin);
+        } finally {
+            Files.deleteIfExists(list);
+        }
     }
 
     static boolean isShallow(Git git) throws IOException, InterruptedException, AnchorException {

@@ -55,14 +55,19 @@ record GitParts(Git git) {
         return tags;
     }
 
-    /** The end of the newest part that has only checkpoints of archived records. */
+    /**
+     * The end of the part that has the checkpoints of the archived records. Any other tag could be that of a copy of the store, on a
+     * commit after checkpoints that the reader needs.
+     */
     Optional<End> archivedEnd(List<Tag> tags, AnchorComparison.Known log, NoteVerifier verifier)
             throws IOException, InterruptedException, AnchorException {
         for (Tag tag : tags) {
-            if (tag.origin.equals(log.origin()) && tag.size <= log.first()) {
+            if (tag.origin.equals(log.origin()) && tag.size == log.first()) {
+                byte[] root = log.roots().apply(tag.size);
                 AnchorPointer wanted = new AnchorPointer(AnchorPointer.Side.BEGINS, tag.commit);
                 for (SignedNote note : notes(tag.ref, tag.origin)) {
                     if (note.claimedSize(tag.origin) == tag.size
+                            && (root == null || note.text().equals(new Checkpoint(tag.origin, tag.size, root).text()))
                             && AnchorPointer.of(note, verifier, log.keys()).equals(Optional.of(wanted))) {
                         return Optional.of(new End(tag.commit, note));
                     }
@@ -76,12 +81,7 @@ record GitParts(Git git) {
     String close(String tip, String file, Anchor.Boundary boundary)
             throws IOException, InterruptedException, AnchorException {
         Checkpoint end = boundary.checkpoint();
-        String commit = lastLine(git.run("rev-list", "-1", "--grep=^" + GitAnchor.subject(end) + "$", tip, "--", file));
-        if (!commit.matches("[0-9a-f]+")
-                || notes(commit + ":./" + file, end.origin()).stream()
-                        .noneMatch(note -> note.text().equals(end.text()))) {
-            throw new AnchorException("no commit has the checkpoint of " + end.size() + " records", null);
-        }
+        String commit = commitOf(end, tip, file);
         String log = end.origin().substring(end.origin().lastIndexOf('/') + 1);
         String ref = String.format(Locale.ROOT, "%s%s/%018d", TAGS, log, end.size());
         Path message = PrivateFiles.createTempFile("ferrohsm-git");
@@ -103,6 +103,22 @@ record GitParts(Git git) {
             Files.deleteIfExists(message);
         }
         return ref;
+    }
+
+    /** Another history can have a checkpoint of the same size. */
+    private String commitOf(Checkpoint end, String tip, String file)
+            throws IOException, InterruptedException, AnchorException {
+        for (int skip = 0; ; skip++) {
+            String commit = lastLine(git.run(
+                    "rev-list", "-1", "--skip=" + skip, "--grep=^" + GitAnchor.subject(end) + "$", tip, "--", file));
+            if (!commit.matches("[0-9a-f]+")) {
+                throw new AnchorException("no commit has the checkpoint of " + end.size() + " records", null);
+            }
+            if (notes(commit + ":./" + file, end.origin()).stream()
+                    .anyMatch(note -> note.text().equals(end.text()))) {
+                return commit;
+            }
+        }
     }
 
     private List<SignedNote> notes(String object, String origin)

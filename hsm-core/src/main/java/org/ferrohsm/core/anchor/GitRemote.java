@@ -73,7 +73,8 @@ final class GitRemote {
         git.run("fetch", "--quiet", "--deepen=1", "--", url, branch);
     }
 
-    private boolean isNew() throws IOException, InterruptedException, AnchorException {
+    /** Whether this working tree has never had anything from a server, nor given it anything. */
+    boolean isNew() throws IOException, InterruptedException, AnchorException {
         return !git.run("for-each-ref", "--count=1", PUSHED, "refs/remotes").contains("refs/")
                 && !GitHistory.isShallow(git);
     }

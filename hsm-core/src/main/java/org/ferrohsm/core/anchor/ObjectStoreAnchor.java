@@ -13,16 +13,19 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.ferrohsm.audit.log.Anchor;
 import org.ferrohsm.audit.log.AnchorException;
+import org.ferrohsm.audit.tlog.Checkpoint;
 import org.ferrohsm.audit.tlog.SignedNote;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.http.HttpAnswer;
@@ -41,8 +44,13 @@ final class ObjectStoreAnchor implements Anchor {
     private static final String MODE = "x-amz-object-lock-mode";
     private static final String UNTIL = "x-amz-object-lock-retain-until-date";
 
-    private static final Pattern LISTED = Pattern.compile("/00([0-9]{18})\\.checkpoint</Key>");
+    private static final Pattern LISTED = Pattern.compile("/(" + CheckpointNames.PATTERN + ")\\.checkpoint</Key>");
+    private static final Pattern MODIFIED = Pattern.compile("<LastModified>([^<]*)<");
     private static final int READ_AT_EACH_END = 8;
+    private static final int MOST_PAGES = 16;
+
+    /** An object in a listing. The texts of times sort as the times do. */
+    private record Listed(String name, long size, String modified) {}
 
     private final String name;
     private final URI bucket;
@@ -76,74 +84,103 @@ final class ObjectStoreAnchor implements Anchor {
 
     @Override
     public void keep(Statement statement) throws AnchorException {
+        Checkpoint checkpoint = statement.checkpoint();
+        if (!keepAs(CheckpointNames.usual(checkpoint.size()), statement, true)) {
+            keepAs(CheckpointNames.second(checkpoint), statement, false);
+        }
+    }
+
+    /** Returns false if the name {@code isShared} with other histories, and one of them has taken it or may have. */
+    private boolean keepAs(String objectName, Statement statement, boolean isShared) throws AnchorException {
         byte[] note = statement.note().format().getBytes(UTF_8);
-        URI object = url(RequestSigner.encode(
-                path(statement.checkpoint().origin(), statement.checkpoint().size())));
+        URI object = url(RequestSigner.encode(path(statement.checkpoint().origin(), objectName)));
         // Look first: every PUT makes another version that nobody can delete.
         HttpAnswer stored = read("HEAD", object);
         if (stored.status() == 200) {
             requireLocked(object, stored);
             HttpAnswer content = content(object);
             if (Arrays.equals(content.body(), note)) {
-                return;
+                return true;
             }
-            statement.requireMatch(HttpCall.note(content).stream().toList());
+            List<SignedNote> kept = HttpCall.note(content).stream().toList();
+            statement.requireMatch(kept);
+            if (isShared && CheckpointNames.isTaken(statement.checkpoint(), kept)) {
+                return false;
+            }
         } else if (stored.status() >= 500) {
             throw refused(object, stored);
         }
-        put(object, note, stored.status() != 200);
+        boolean isWritten = put(object, note, stored.status() != 200);
         stored = read("HEAD", object);
         // A key that may only write cannot check. S3 itself refuses the PUT if the bucket has no object lock.
         if (stored.status() != 403) {
             requireLocked(object, stored);
         }
+        return isWritten || (stored.status() == 200 && Arrays.equals(content(object).body(), note));
     }
 
     /** Empty for a key that may not list or read the bucket. */
     @Override
     public Optional<List<SignedNote>> fetch(String origin, long compared) throws AnchorException {
         List<SignedNote> notes = new ArrayList<>();
-        Optional<List<Long>> sizes = list(origin, compared);
-        for (long size : sizes.map(ObjectStoreAnchor::ends).orElse(List.of())) {
-            HttpAnswer answer = read("GET", url(RequestSigner.encode(path(origin, size))));
+        Optional<List<Listed>> listed = list(origin, compared);
+        for (Listed object : choose(listed.orElse(List.of()), compared)) {
+            HttpAnswer answer = read("GET", url(RequestSigner.encode(path(origin, object.name))));
             if (answer.status() != 200) {
                 return Optional.empty();
             }
             HttpCall.note(answer).ifPresent(notes::add);
         }
-        return sizes.map(listed -> notes);
+        return listed.map(all -> notes);
     }
 
-    /** The sizes of a page of checkpoints, from {@code from} on (ListObjectsV2). */
-    private Optional<List<Long>> list(String origin, long from) throws AnchorException {
-        String[] bucketAndKey = path(origin, Math.max(0, from - 1)).substring(1).split("/", 2);
-        String after = bucketAndKey[1];
-        String prefix = after.substring(0, after.lastIndexOf('/') + 1);
-        HttpAnswer answer = read(
-                "GET",
-                url("/" + RequestSigner.encode(bucketAndKey[0]) + "?list-type=2&prefix=" + S3Requests.value(prefix)
-                        + "&start-after=" + S3Requests.value(after)));
-        String body = new String(answer.body(), UTF_8);
-        if (answer.status() != 200 || !body.contains("<ListBucketResult")) {
-            return Optional.empty();
+    /** The checkpoints from the size {@code from} on, by their names (ListObjectsV2). */
+    private Optional<List<Listed>> list(String origin, long from) throws AnchorException {
+        List<Listed> listed = new ArrayList<>();
+        String last = CheckpointNames.usual(Math.max(0, from - 1));
+        for (int page = 0; page < MOST_PAGES; page++) {
+            String[] bucketAndKey = path(origin, last).substring(1).split("/", 2);
+            String after = bucketAndKey[1];
+            String prefix = after.substring(0, after.lastIndexOf('/') + 1);
+            HttpAnswer answer = read(
+                    "GET",
+                    url("/" + RequestSigner.encode(bucketAndKey[0]) + "?list-type=2&prefix=" + S3Requests.value(prefix)
+                            + "&start-after=" + S3Requests.value(after)));
+            String body = new String(answer.body(), UTF_8);
+            if (answer.status() != 200 || !body.contains("<ListBucketResult")) {
+                return Optional.empty();
+            }
+            List<Listed> more = Stream.of(body.split("<Contents>", -1)).flatMap(ObjectStoreAnchor::parse).toList();
+            listed.addAll(more);
+            if (more.isEmpty() || !body.contains("<IsTruncated>true<")) {
+                break;
+            }
+            last = more.get(more.size() - 1).name;
         }
-        return Optional.of(LISTED.matcher(body)
-                .results()
-                .map(key -> Long.parseLong(key.group(1)))
-                .toList());
+        return Optional.of(listed);
     }
 
-    /** Another branch of the log begins right after what was compared, and the last ones show how far the next comparison can start. */
-    private static List<Long> ends(List<Long> sizes) {
-        return IntStream.range(0, sizes.size())
-                .filter(i -> i < READ_AT_EACH_END || i >= sizes.size() - READ_AT_EACH_END)
-                .mapToObj(sizes::get)
+    private static Stream<Listed> parse(String entry) {
+        Matcher modified = MODIFIED.matcher(entry);
+        String time = modified.find() ? modified.group(1) : "";
+        return LISTED.matcher(entry).results().map(key -> new Listed(key.group(1), Long.parseLong(key.group(2)), time));
+    }
+
+    /**
+     * Another branch of the log begins right after what was compared, and the last ones show how far it goes. This history's newest can
+     * be anywhere among those of another, so only their times show them.
+     */
+    private static List<Listed> choose(List<Listed> listed, long compared) {
+        List<Listed> newest = Arrivals.choose(
+                listed.stream().sorted(Comparator.comparing(Listed::modified)).toList(), Listed::size, compared);
+        return IntStream.range(0, listed.size())
+                .filter(i -> i < READ_AT_EACH_END || i >= listed.size() - READ_AT_EACH_END || newest.contains(listed.get(i)))
+                .mapToObj(listed::get)
                 .toList();
     }
 
-    private String path(String origin, long size) {
-        return String.format(
-                Locale.ROOT, "%s/%s/%020d.checkpoint", bucket.getPath().replaceFirst("/+$", ""), origin, size);
+    private String path(String origin, String objectName) {
+        return bucket.getPath().replaceFirst("/+$", "") + "/" + origin + "/" + objectName + ".checkpoint";
     }
 
     private URI url(String encoded) {
@@ -162,7 +199,8 @@ final class ObjectStoreAnchor implements Anchor {
         return send(method, object, new TreeMap<>(), new byte[0], clock.instant());
     }
 
-    private void put(URI object, byte[] note, boolean onlyIfAbsent) throws AnchorException {
+    /** Returns false if the object exists, and has stayed as it was. */
+    private boolean put(URI object, byte[] note, boolean onlyIfAbsent) throws AnchorException {
         Instant now = clock.instant();
         TreeMap<String, String> headers = new TreeMap<>();
         headers.put(
@@ -177,10 +215,12 @@ final class ObjectStoreAnchor implements Anchor {
         HttpAnswer put = send("PUT", object, headers, note, now);
         if (onlyIfAbsent && put.status() == 501) {
             // This server has no conditional writes.
-            put(object, note, false);
-        } else if (put.status() != 200 && put.status() != 412) {
+            return put(object, note, false);
+        }
+        if (put.status() != 200 && put.status() != 412) {
             throw refused(object, put);
         }
+        return put.status() == 200;
     }
 
     private static void requireLocked(URI object, HttpAnswer stored) throws AnchorException {

@@ -8,18 +8,18 @@ import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.log.AnchorException;
+import org.ferrohsm.audit.tlog.Checkpoint;
 import org.ferrohsm.audit.tlog.SignedNote;
 import org.ferrohsm.platform.Durable;
 
 /** What an anchor gives in return for a checkpoint, in a folder of its own, a file for each. */
 public final class Receipts {
     private static final String LATEST = "latest";
-    private static final Pattern NAME = Pattern.compile("(?:tsa|witness)-[0-9a-f]+.00([0-9]{18})\\.(?:checkpoint|tsr)");
+    private static final Pattern NAME = Pattern.compile("(?:tsa|witness)-[0-9a-f]+." + CheckpointNames.PATTERN + "\\.(?:checkpoint|tsr)");
 
     private final Path folder;
 
@@ -45,14 +45,23 @@ public final class Receipts {
         }
     }
 
-    /** Keeps a receipt durably under the checkpoint's number of records. */
-    void keep(long size, String kind, byte[] receipt) throws AnchorException {
-        write(folder.resolve(String.format(Locale.ROOT, "%020d.%s", size, kind)), receipt);
+    /** Keeps a receipt durably under the checkpoint's number of records, beside that of another history. */
+    void keep(Checkpoint checkpoint, String kind, byte[] receipt) throws AnchorException {
+        String name = CheckpointNames.usual(checkpoint.size());
+        Path usual = folder.resolve(name + ".checkpoint");
+        try {
+            if (Files.exists(usual) && CheckpointNames.isTaken(checkpoint, AnchorFiles.recent(usual, checkpoint.origin()))) {
+                name = CheckpointNames.second(checkpoint);
+            }
+        } catch (IOException e) {
+            throw new AnchorException("cannot read the receipt " + usual + ": check its permissions", e);
+        }
+        write(folder.resolve(name + "." + kind), receipt);
     }
 
     /** Keeps a checkpoint, and a copy that is found without listing the folder. */
-    void keepCheckpoint(long size, byte[] note) throws AnchorException {
-        keep(size, "checkpoint", note);
+    void keepCheckpoint(Checkpoint checkpoint, byte[] note) throws AnchorException {
+        keep(checkpoint, "checkpoint", note);
         write(folder.resolve(LATEST), note);
     }
 

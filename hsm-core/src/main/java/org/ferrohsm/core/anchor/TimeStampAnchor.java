@@ -58,9 +58,8 @@ final class TimeStampAnchor implements Anchor {
                     authority.getAuthority() + " refused the request with " + answer.describe(), null);
         }
         check.require(answer.body(), hash);
-        long size = statement.checkpoint().size();
-        receipts.keepCheckpoint(size, note);
-        receipts.keep(size, "tsr", answer.body());
+        receipts.keepCheckpoint(statement.checkpoint(), note);
+        receipts.keep(statement.checkpoint(), "tsr", answer.body());
     }
 
     @Override

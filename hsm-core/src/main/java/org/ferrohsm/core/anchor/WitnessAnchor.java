@@ -64,10 +64,7 @@ final class WitnessAnchor implements Anchor {
             known = sizeIn(answer);
             if (known > statement.newestSize()) {
                 comparePublished(statement);
-                throw new AnchorException(
-                        "the witness has seen " + known
-                                + " records, more than this store has signed: an older copy of the store was put back, or two copies are in use",
-                        null);
+                throw otherHistory();
             }
             if (known > size) {
                 // Another process was faster. The later checkpoint stays in the spool until it is cosigned.
@@ -78,6 +75,9 @@ final class WitnessAnchor implements Anchor {
         // Earlier versions of the protocol answer another root of the same size with a conflict.
         if (answer.status() == INCONSISTENT || answer.status() == CONFLICT) {
             comparePublished(statement);
+            if (answer.status() == INCONSISTENT || sizeIn(answer) == known) {
+                throw otherHistory();
+            }
         }
         if (answer.status() != 200) {
             throw new AnchorException(
@@ -86,7 +86,7 @@ final class WitnessAnchor implements Anchor {
                     null);
         }
         SignedNote cosigned = cosigned(statement, answer);
-        receipts.keepCheckpoint(size, cosigned.format().getBytes(UTF_8));
+        receipts.keepCheckpoint(statement.checkpoint(), cosigned.format().getBytes(UTF_8));
         known = size;
     }
 
@@ -108,10 +108,18 @@ final class WitnessAnchor implements Anchor {
         statement.requireMatch(HttpCall.note(answer).stream().toList());
     }
 
+    /** It is short enough for a record. */
+    private static AnchorException otherHistory() {
+        return new AnchorException(
+                "the witness says that it has cosigned another history of this log, so it can never cosign this one: an older"
+                        + " store was put back, or a copy has run. If this store is to go on, keep the receipts and replace"
+                        + " the witness in audit.anchors",
+                null);
+    }
+
     private static String meaning(int status) {
         return switch (status) {
             case 403, 404 -> ": give its operator the output of `ferrohsm audit checkpoint --keys`";
-            case INCONSISTENT -> ": it has seen a different history of this log";
             default -> "";
         };
     }

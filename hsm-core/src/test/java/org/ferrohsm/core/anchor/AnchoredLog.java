@@ -101,7 +101,7 @@ final class AnchoredLog implements AutoCloseable {
         return new Anchoring(store, log, auditSettings, engines, List.of(anchor), 100, Anchoring.WhenAway.CONTINUE);
     }
 
-    private AnchorSettings settings() {
+    AnchorSettings settings() {
         return new AnchorSettings(
                 folder.resolve("receipts"),
                 "",

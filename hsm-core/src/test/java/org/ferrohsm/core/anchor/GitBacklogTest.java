@@ -4,6 +4,7 @@ package org.ferrohsm.core.anchor;
 
 import static org.ferrohsm.core.anchor.FileAndGitAnchorTest.git;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,8 +60,9 @@ class GitBacklogTest {
     }
 
     @Test
-    void a_new_server_gets_the_whole_history() throws Exception {
+    void a_server_that_was_emptied_is_reported_and_then_gets_the_whole_history() throws Exception {
         git(server, "update-ref", "-d", "HEAD");
+        assertTrue(String.valueOf(log.fail().problem()).contains("has lost its checkpoints"));
         assertEquals(ALL_DAYS, deliveredDays());
     }
 

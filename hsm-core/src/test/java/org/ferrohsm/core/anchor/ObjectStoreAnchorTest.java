@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import org.ferrohsm.audit.log.Anchor;
 import org.ferrohsm.audit.tlog.SignedNote;
 import org.ferrohsm.core.remote.RequestSigner;
 import org.ferrohsm.core.secret.SecretBytes;
@@ -37,6 +38,7 @@ class ObjectStoreAnchorTest {
 
     private final Map<String, byte[]> objects = new HashMap<>();
     private final Map<String, String> locks = new HashMap<>();
+    private final Map<String, Instant> modified = new HashMap<>();
     private boolean bucketHasObjectLock = true;
     private boolean mayRead = true;
     private int versions;
@@ -62,8 +64,11 @@ class ObjectStoreAnchorTest {
                 String keys = objects.keySet().stream()
                         .filter(key -> key.compareTo(after) > 0)
                         .sorted()
-                        .map(key -> "<Key>" + key.substring(path.length() + 1) + "</Key>")
+                        .limit(10)
+                        .map(key -> "<Contents><Key>" + key.substring(path.length() + 1) + "</Key><LastModified>"
+                                + modified.getOrDefault(key, Instant.EPOCH) + "</LastModified></Contents>")
                         .collect(Collectors.joining());
+                keys += "<IsTruncated>" + !keys.isEmpty() + "</IsTruncated>";
                 return new Peer.Reply(200, ("<ListBucketResult>" + keys + "</ListBucketResult>").getBytes(UTF_8));
             }
             if (!objects.containsKey(path)) {
@@ -84,6 +89,10 @@ class ObjectStoreAnchorTest {
         if (!isComplete) {
             return new Peer.Reply(400, "InvalidRequest".getBytes(UTF_8));
         }
+        if (objects.containsKey(path) && exchange.getRequestHeaders().containsKey("if-none-match")) {
+            return new Peer.Reply(412, new byte[0]);
+        }
+        modified.put(path, Instant.ofEpochSecond(versions));
         objects.put(path, body);
         versions++;
         if (bucketHasObjectLock) {
@@ -149,6 +158,19 @@ class ObjectStoreAnchorTest {
             log.grow(20);
             assertTrue(String.valueOf(log.fail().problem()).contains("does not match"));
             assertEquals(false, log.isRunning());
+        }
+    }
+
+    @Test
+    void a_name_that_another_history_has_taken_is_not_overwritten_and_loses_no_checkpoint() throws Exception {
+        try (Peer peer = new Peer(this::answer);
+                AnchoredLog log = new AnchoredLog(folder, "")) {
+            Anchor bucket = Anchors.of(List.of("s3:" + peer.url() + "/bucket"), log.settings()).get(0);
+            ForkedAnchorTest.assertFindsBothHistories(bucket, bucket);
+            Branch.OURS.send(bucket, 12, 12);
+            mayRead = false;
+            Branch.OURS.send(bucket, 12, 13);
+            assertEquals(List.of(35, 35), List.of(objects.size(), versions));
         }
     }
 

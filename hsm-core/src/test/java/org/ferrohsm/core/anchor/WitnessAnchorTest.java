@@ -138,7 +138,7 @@ class WitnessAnchorTest {
             witness.logKeys = log.checkpoints.publicKeys();
             witness.size = 3;
             witness.root = new byte[32];
-            log.fail();
+            assertTrue(String.valueOf(log.fail().problem()).contains("replace the witness"));
             witness.size = 1000;
             assertTrue(String.valueOf(log.fail().problem()).contains("put back"));
             witness.logKeys = List.of();
