@@ -12,10 +12,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.core.admin.KeySpec;
 import org.ferrohsm.core.admin.KeyUsage;
@@ -157,6 +159,52 @@ class UnsavedKeysCommandTest extends KmipFixture {
         assertFalse(exits(0, "doctor").out().contains("client reissue"));
         Files.delete(clients().resolve(KmipFile.name(KmipFile.fingerprint(certificate("db1/client.pem")))));
         assertContains(exits(0, "doctor").out(), "lacks the file for a KMIP certificate of db1");
+    }
+
+    @Test
+    void after_a_change_of_seals_new_keys_count_as_unsaved_until_a_copy_is_verified() throws IOException {
+        backUp(60);
+        exits(0, "seal rotate-root --yes");
+        exits(0, "seal add second --type file");
+        assertContains(exits(0, "doctor").out(), "no key is missing from the backups");
+        exits(0, "seal remove default --yes");
+        assertArrayEquals(VALUE, fetch(credential, register(credential, "new")));
+        assertContains(exits(0, "backup verify @/place").out(), "may be the store's own key file");
+        exits(0, "token list");
+        assertContains(exits(15, "doctor").out(), "1 key and all other changes since then count as unsaved");
+
+        try (Stream<Path> files = Files.walk(operator.folder())) {
+            Files.copy(files.filter(file -> file.endsWith("second.key")).findFirst().orElseThrow(), folder.resolve("copy"));
+        }
+        assertContains(exits(0, "backup verify @/place --secret file:@/copy").out(), "The seal second is verified");
+        exits(0, "token list");
+        assertContains(exits(0, "doctor").out(), "no key is missing from the backups");
+    }
+
+    @Test
+    void a_restored_store_does_not_create_a_place_that_it_has_had() throws IOException {
+        backUp(60);
+        register(credential, "saved");
+        exits(0, "backup restore @/place --store sqlite:@/restored.db");
+        leave();
+
+        assertContains(exits(13, "key generate --label new --type aes:256 --store sqlite:@/restored.db" + USER).err(), "backup.to");
+        assertFalse(Files.exists(folder.resolve("place")));
+    }
+
+    @Test
+    void a_rotation_keeps_its_approval_if_the_place_has_just_gone() throws IOException {
+        backUp(60);
+        exits(17, APPLY);
+        approve();
+        exits(0, APPLY);
+        exits(17, "key rotate files --yes" + USER);
+        approve();
+        leave();
+        exits(13, "key rotate files --yes" + USER);
+
+        comeBack();
+        exits(0, "key rotate files --yes" + USER);
     }
 
     private static NamedChange generation(String label) {

@@ -5,10 +5,13 @@ package org.ferrohsm.platform;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileOwnerAttributeView;
 import java.util.Set;
 
 /** Creates files and folders that only their owner and the machine's administrators can use, from their first moment. */
@@ -79,6 +82,18 @@ public final class PrivateFiles {
             } catch (AccessDeniedException | NoSuchFileException e) {
                 // It belongs to another user of a shared store, whose process has done this, or it has just been
                 // deleted.
+            }
+        }
+    }
+
+    /** If root asks, gives a new file or folder the owner of another, who could not read it otherwise. A link is not followed. */
+    public static void copyOwner(Path from, Path to) throws IOException {
+        if (!Host.PLATFORM.inheritsAccess()) {
+            try {
+                Files.getFileAttributeView(to, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+                        .setOwner(Files.getOwner(from));
+            } catch (FileSystemException e) {
+                // Only root can give a file away, and some file systems have no owners.
             }
         }
     }

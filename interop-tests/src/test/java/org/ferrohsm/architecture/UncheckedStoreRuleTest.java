@@ -50,7 +50,7 @@ class UncheckedStoreRuleTest {
             token: KeySaving
             webhook: Feed FindingFeed Webhooks
             # They copy rows into backups, and compare them with the log or with the notes of their changes themselves.
-            backup.continuous: ChangeNotes ContinuousBackups FullBackups Increments PlaceProblem PlaceRows PlaceSender Retention SenderParts
+            backup.continuous: ChangeNotes ContinuousBackups FullBackups Increments PlaceProblem PlaceRows PlaceSender Retention SealReceipts SenderParts
             maintenance: BackupService
             # They read the source of a recovery, which no log of this store vouches for.
             maintenance: RecoveryService RecoverySource

@@ -20,6 +20,7 @@ import org.ferrohsm.core.backup.restore.ChainCopy;
 import org.ferrohsm.core.boot.BackupTrial;
 import org.ferrohsm.core.boot.HsmRestore;
 import org.ferrohsm.core.boot.Machine;
+import org.ferrohsm.core.boot.Verification;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.maintenance.BackupService;
 import org.ferrohsm.core.seal.SealKeySource;
@@ -35,7 +36,8 @@ import picocli.CommandLine.Option;
         description = {
             "checks that a backup or a place is intact and can be restored here; needs no store",
             "A place is restored to a scratch store in the temporary folder, and every row is compared with the log."
-                    + " The log's archives in it are verified too. Nothing is sent or changed.",
+                    + " The log's archives in it are verified too. It only writes an empty file to the place,"
+                    + " if a chain is damaged or the store waits for a new seal to be verified.",
             "Exits with 13 if no seal opens it, or an archive is damaged. With --secret, only those secrets are tried, and all must be right."
         })
 public final class BackupVerify extends Verb {
@@ -71,12 +73,17 @@ public final class BackupVerify extends Verb {
         }
         List<NoteKey> signers = signers();
         HsmRestore.FromPlace tried;
+        List<String> verifiedSeals;
         try (Ceremony ceremony = new Ceremony(invocation.config().seals(), System::nanoTime)) {
-            SealKeySource seals = ceremony.withEvery(invocation.secrets());
+            Verification seals = seals(ceremony);
             try (ProgressBar bar = new ProgressBar(invocation, "bytes")) {
                 tried = BackupTrial.run(
                         place, source.selection(), seals, PlaceOptions.scratch(invocation.config()), bar);
+            } catch (HsmException e) {
+                seals.failed(place, e).forEach(text -> invocation.remark("Warning: " + text + "."));
+                throw e;
             }
+            verifiedSeals = seals.passed(place);
         } catch (HsmException e) {
             throw Hsm.openFailure(e);
         }
@@ -85,6 +92,7 @@ public final class BackupVerify extends Verb {
         List<String> lines = new ArrayList<>();
         lines.add("OK: " + place.name() + " can be restored: " + BackupText.contents(tried) + ".");
         lines.addAll(BackupText.end(tried.chosen()));
+        lines.addAll(verifiedSeals);
         if (unsigned != null) {
             lines.add("Its origin was not checked: " + unsigned);
         }
@@ -97,6 +105,10 @@ public final class BackupVerify extends Verb {
         BackupText.addAccounts(tried.restored().accounts(), lines, fields);
         invocation.output().statement(lines, fields);
         return areArchivesOk ? ExitCode.OK : ExitCode.DAMAGED;
+    }
+
+    private Verification seals(Ceremony ceremony) {
+        return new Verification(invocation.config(), invocation.secrets(), ceremony.withEvery(invocation.secrets()));
     }
 
     private List<NoteKey> signers() {
@@ -134,7 +146,7 @@ public final class BackupVerify extends Verb {
 
     private BackupService.Checked check(Path file, ServiceAccounts accounts) {
         try (Ceremony ceremony = new Ceremony(invocation.config().seals(), System::nanoTime)) {
-            SealKeySource seals = withoutSeal ? null : ceremony.withEvery(invocation.secrets());
+            SealKeySource seals = withoutSeal ? null : seals(ceremony);
             try (ProgressBar bar = new ProgressBar(invocation, "bytes")) {
                 return BackupService.check(file, signers(), seals, bar, accounts::add);
             }

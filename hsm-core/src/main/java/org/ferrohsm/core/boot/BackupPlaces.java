@@ -32,6 +32,11 @@ public final class BackupPlaces {
      * @throws org.ferrohsm.core.fault.HsmException ARGUMENTS_BAD if it is no such name
      */
     public static Place of(HsmConfig config, String name) {
+        return of(config, name, new Retries());
+    }
+
+    /** The same, with other pauses between a bucket's requests. */
+    public static Place of(HsmConfig config, String name, Retries retries) {
         try {
             if (!isRemote(name)) {
                 return config.surroundings().folderPlace(Path.of(name.replaceFirst("^file:", "")));
@@ -44,7 +49,7 @@ public final class BackupPlaces {
             return new BucketPlace(
                     URI.create(name.substring("s3:".length())),
                     config.anchorSettings(new Engines(), Machine.clock()),
-                    new Retries());
+                    retries);
         } catch (IllegalArgumentException e) {
             throw Fault.ARGUMENTS_BAD.because(
                     Endpoint.redact(name + " is not a place for backups: " + e.getMessage()), e);

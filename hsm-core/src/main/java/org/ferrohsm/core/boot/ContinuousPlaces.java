@@ -41,4 +41,9 @@ record ContinuousPlaces(ContinuousBackups backups) implements Places {
     public boolean hasUnsent() {
         return backups.hasUnsent();
     }
+
+    @Override
+    public boolean awaitAnswer(Duration most) {
+        return backups.awaitAnswer(most);
+    }
 }

@@ -18,6 +18,7 @@ import org.ferrohsm.store.api.StoreReader;
 final class BackupFindings {
     private static final Duration OLD = Duration.ofDays(30);
     private static final String CREATE = "ferrohsm backup create FILE";
+    private static final String VERIFY = "ferrohsm backup verify PLACE --secret file:COPY";
     private static final String SET_PLACE =
             "set backup.to, so that every new key is saved at once, or run `" + CREATE + "`";
 
@@ -80,6 +81,19 @@ final class BackupFindings {
     }
 
     private static void keys(Examination examination, Unsaved unsaved) {
+        if (examination.runtime().backups().saving().lacksVerifiedSeal()) {
+            examination
+                    .error(
+                            FindingKind.UNSAVED_KEYS,
+                            "the seals have changed, and no copy of a current one has been verified, so "
+                                    + (unsaved.keys() == 1 ? "1 key" : unsaved.keys() + " keys")
+                                    + " and all other changes since then count as unsaved")
+                    .about("seals")
+                    .advice("put a current seal into your safe, and run `" + VERIFY
+                            + "` with that copy, or with its passphrase or shares. A key service needs no --secret")
+                    .command(VERIFY);
+            return;
+        }
         if (unsaved.keys() == 0) {
             examination.ok(FindingKind.UNSAVED_KEYS, "no key is missing from the backups");
             return;

@@ -4,6 +4,8 @@ package org.ferrohsm.core.findings;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -16,6 +18,9 @@ import org.ferrohsm.platform.Durable;
 
 /** Says what is in no backup, and how the places of {@code backup.to} are. */
 public final class UnsavedViews {
+    /** A mount that has frozen is not known to fail until something is sent to it. */
+    private static final BoundedQuestions MOUNTS = new BoundedQuestions(Duration.ofSeconds(2));
+
     private UnsavedViews() {}
 
     /** Names only the keys of the tokens that the caller may see. */
@@ -38,7 +43,7 @@ public final class UnsavedViews {
                                 // A mount that is away could hold this call up.
                                 place.problem().isEmpty()
                                         && place.folder()
-                                                .flatMap(folder -> store.map(file -> shareFileSystem(folder, file)))
+                                                .flatMap(folder -> store.map(file -> MOUNTS.ask(List.of(folder, file), () -> shareFileSystem(folder, file))))
                                                 .orElse(false),
                                 place.problem(),
                                 place.since(),

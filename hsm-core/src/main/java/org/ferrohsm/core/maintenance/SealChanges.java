@@ -14,6 +14,7 @@ import org.ferrohsm.core.seal.RootKeys;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.session.Application;
+import org.ferrohsm.core.token.SafeSeals;
 import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.store.api.StoreWriter;
 
@@ -43,5 +44,6 @@ record SealChanges(LayeredStore store, Function<String, StorePolicyEnforcer> con
         if (!after.replace(tx, before)) {
             throw Fault.OPERATION_ACTIVE.because("somebody else has just changed the seals: check them, and try again");
         }
+        SafeSeals.changed(tx, before, after);
     }
 }

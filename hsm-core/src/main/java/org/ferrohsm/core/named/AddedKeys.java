@@ -26,6 +26,11 @@ public final class AddedKeys {
 
     /** Waits once for the keys of all the changes, and completes them. If no place has the keys in time, they are removed again. */
     public static void complete(NamedKeys named, Session session, List<KeyChange> changes) {
+        complete(named, session, changes, false);
+    }
+
+    /** The same, but keys that have cost an approval stay. A version that replaces another does not, since nothing would complete it. */
+    static void complete(NamedKeys named, Session session, List<KeyChange> changes, boolean isApproved) {
         KeySaving saving = session.access().saving();
         if (saving.waits()) {
             named.gate()
@@ -34,7 +39,8 @@ public final class AddedKeys {
                             session,
                             changes.stream()
                                     .flatMap(change -> change.inserted().stream())
-                                    .toList());
+                                    .toList(),
+                            isApproved && changes.stream().noneMatch(KeyChange::isStaged));
         }
         changes.forEach(KeyChange::complete);
         if (changes.stream().anyMatch(KeyChange::isStaged)) {

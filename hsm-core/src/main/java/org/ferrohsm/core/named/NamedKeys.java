@@ -152,9 +152,9 @@ public record NamedKeys(
             if (plan.effects().stream()
                     .anyMatch(effect ->
                             effect.action() != Action.PRESENT || !effect.parts().isEmpty())) {
-                commit(draft, plan.text());
+                boolean isApproved = commit(draft, plan.text());
                 if (waits || draft.change.isStaged()) {
-                    AddedKeys.complete(this, session, List.of(draft.change));
+                    AddedKeys.complete(this, session, List.of(draft.change), isApproved);
                 } else {
                     draft.change.complete();
                 }
@@ -267,10 +267,19 @@ public record NamedKeys(
                 step.parts.stream().map(HsmObject::id).toList());
     }
 
-    private void commit(Draft draft, String text) {
+    /** Returns whether it has spent an approval on a key that waits for a place. */
+    private boolean commit(Draft draft, String text) {
         AddedKeys.requirePlace(draft.session, List.of(draft.change));
         Governance.Work work = draft.change.work();
         Optional<GovernedAction> action = Approvals.needed(draft, text);
+        // The policy is only asked where the answer matters.
+        boolean needsVotes = draft.change.addsKey()
+                && draft.session.access().saving().waits()
+                && (action.filter(needed -> new GovernedUse(governance, needed).needsVotes()).isPresent()
+                        || (draft.use.orElse(null) instanceof GovernedUse use && use.needsVotes()));
+        if (needsVotes && draft.change.isStaged()) {
+            draft.session.access().saving().requireAnswer();
+        }
         if (action.isPresent() && draft.use.isPresent()) {
             // Neither approval is spent while the other is missing.
             governance.require(action.get(), Approvals.digest(draft));
@@ -294,6 +303,7 @@ public record NamedKeys(
                 return work.run(tx);
             });
         }
+        return needsVotes;
     }
 
     /** The votes that have just let a certificate be signed can cover storing it, but nothing more. */

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.seal;
 
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -35,24 +34,13 @@ public record EarlierRoots(RootKeys running, SecretBytes secrets, SealKeySource 
 
     private RootKey unseal(RootEntry entry, String location) {
         try {
-            return SealKeyText.resembles(secrets) ? withKey(entry, location) : seals.open(entry, location);
+            return GivenSealKey.open(secrets, entry, location).orElseGet(() -> seals.open(entry, location));
         } catch (HsmException e) {
             throw Fault.DEVICE_ERROR.because(
                     location + " has version " + entry.version()
                             + " of the root key, which this store does not have. Give a seal of that time with --secret:"
                             + " its passphrase, its shares, or file:PATH for its key file (" + e.getMessage() + ")",
                     e);
-        }
-    }
-
-    private RootKey withKey(RootEntry entry, String location) {
-        Path origin = Path.of("--secret");
-        try (SealKey key = new SealKey(secrets.use(text -> SealKeyText.parse(text, origin)), origin.toString())) {
-            SealSlot slot = entry.slots().stream()
-                    .filter(each -> each.root().isSealedWith(key))
-                    .findFirst()
-                    .orElseThrow(() -> Fault.DATA_INVALID.because("the key that was given is not one of its seals"));
-            return RootKey.unwrap(slot.wrappedRoot(), key, location).verifying(entry, location);
         }
     }
 

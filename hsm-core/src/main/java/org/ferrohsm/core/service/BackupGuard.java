@@ -27,8 +27,12 @@ public final class BackupGuard {
         }
     }
 
-    /** Waits until a place has the keys among objects that have just been stored. Otherwise a failed call would leave them behind. */
-    public void saveOrWithdraw(Session session, List<HsmObject> stored) {
+    /**
+     * Waits until a place has the keys among objects that have just been stored. Otherwise a failed call would leave them behind.
+     *
+     * @param isApproved whether they have cost an approval. Then they stay, and can be used once a place has them
+     */
+    public void saveOrWithdraw(Session session, List<HsmObject> stored, boolean isApproved) {
         TokenAccess access = session.access();
         access.saving()
                 .requireSaved(
@@ -36,7 +40,7 @@ public final class BackupGuard {
                                 .filter(HsmObject::isKey)
                                 .map(HsmObject::id)
                                 .toList(),
-                        () -> access.writer()
+                        () -> !isApproved && access.writer()
                                 .withdraw(
                                         access.token(),
                                         object -> gate.event(session, AuditAction.OBJECT_DESTROY)

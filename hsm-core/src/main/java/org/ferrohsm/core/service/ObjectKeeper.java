@@ -165,6 +165,8 @@ public final class ObjectKeeper {
         ObjectWriter writer = onToken > 0 ? admitted(session, action, List.of(stored)) : access.writer();
         Optional<ObjectApproval> approval =
                 onToken > 0 ? guard.approval(session, action, null, List.of(stored)) : Optional.empty();
+        boolean needsVotes =
+                approval.isPresent() || (onToken > 0 && lease instanceof GovernedUse use && use.needsVotes());
         if (onToken > 0 && approval.isEmpty() && lease instanceof GovernedUse governed) {
             AuditEvent.Builder event = event(session, action, mechanism, stored);
             governed.used(tx -> List.of(writer.insert(tx, access.keys(), event, stored)));
@@ -184,7 +186,7 @@ public final class ObjectKeeper {
             }
         }
         if (onToken > 0) {
-            gate.backups().saveOrWithdraw(session, List.of(stored));
+            gate.backups().saveOrWithdraw(session, List.of(stored), needsVotes);
         }
         if (onToken < objects.length) {
             gate.admit(session, action, Math.max(0, mechanism)).used();
@@ -250,13 +252,13 @@ public final class ObjectKeeper {
         TokenAccess access = session.access();
         ObjectWriter writer = admitted(session, AuditAction.OBJECT_CREATE, objects);
         Function<HsmObject, AuditEvent.Builder> event = object -> event(session, AuditAction.OBJECT_CREATE, -1, object);
-        guard.approval(session, AuditAction.OBJECT_CREATE, null, objects)
-                .ifPresentOrElse(
+        Optional<ObjectApproval> needed = guard.approval(session, AuditAction.OBJECT_CREATE, null, objects);
+        needed.ifPresentOrElse(
                         approval -> approval.perform(tx -> objects.stream()
                                 .map(object -> writer.insert(tx, access.keys(), event.apply(object), object))
                                 .toList()),
                         () -> writer.insertEach(access.keys(), event, objects));
-        gate.backups().saveOrWithdraw(session, objects);
+        gate.backups().saveOrWithdraw(session, objects, needed.isPresent());
     }
 
     /** Puts an object's next version in place of {@code before}. */

@@ -4,10 +4,15 @@ package org.ferrohsm.core.token;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -50,6 +55,12 @@ public final class KeySaving {
     /** The record that the last wait was for, if it was in vain. A place that hangs reports no failure of its own. */
     private final AtomicLong missed = new AtomicLong(NOTHING);
 
+    /**
+     * The held keys that this process has stored and has not seen in a place. The store's list is not authenticated, so without this
+     * the database's administrator could end their wait.
+     */
+    private final Map<UUID, UnsavedNote> ownHeld = new ConcurrentHashMap<>();
+
     public KeySaving(UncheckedStore store, Places places, Duration wait, Clock clock) {
         this.store = store;
         this.places = places;
@@ -85,9 +96,7 @@ public final class KeySaving {
     }
 
     private void note(StoreWriter tx, UUID token, UUID key, boolean isSecret, String client, String label) {
-        UnsavedKeys.add(
-                tx,
-                new UnsavedNote(
+        UnsavedNote note = new UnsavedNote(
                         key,
                         token,
                         tx.lastAudit().orElse(NOTHING) + 1,
@@ -97,7 +106,14 @@ public final class KeySaving {
                         client,
                         client.isEmpty() ? "" : label.substring(0, Math.min(label.length(), LONGEST_LABEL)),
                         UnsavedNote.NONE,
-                        UnsavedNote.NONE));
+                        UnsavedNote.NONE);
+        UnsavedKeys.add(tx, note);
+        if (note.isHeld()) {
+            ownHeld.put(key, note);
+        }
+        if (isSecret) {
+            SafeSeals.countKey(tx, note.time());
+        }
     }
 
     /** Notes a backup that somebody has asked for. It may be on the store's own disk, so it frees no key that waits for a place. */
@@ -132,6 +148,16 @@ public final class KeySaving {
         }
     }
 
+    /** Asks the places now, before an approval is spent on a key that would be withdrawn. An idle one is otherwise asked once a minute. */
+    public void requireAnswer() {
+        if (waits() && places.isSet()) {
+            RunningCall.suspend();
+            if (!places.awaitAnswer(wait)) {
+                throw notSaved(NOT_MADE);
+            }
+        }
+    }
+
     /** Waits until a place has all that has been committed, for a secret that is no key yet. It stays if that fails. */
     public void requireCommitsSaved() {
         if (waits() && places.hasUnsent() && !await(lastRecord(), wait)) {
@@ -145,21 +171,27 @@ public final class KeySaving {
      * @param withdrawal removes them if they are all still {@linkplain #isHeld held}, and says whether it has
      */
     public void requireSaved(Collection<UUID> keys, BooleanSupplier withdrawal) {
-        if (!waits() || awaitKeys(keys)) {
+        if (!waits() || awaitKeys(keys, wait)) {
             return;
         }
         if (withdrawal.getAsBoolean()) {
+            keys.forEach(ownHeld::remove);
             throw notSaved(NOT_MADE);
         }
-        if (newestNote(keys) != NOTHING) {
-            throw notSaved("the new key cannot be used until one has it");
+        if (!awaitKeys(keys, Duration.ZERO)) {
+            throw notSaved("the new key cannot be used until one has it, and stays in the store");
         }
     }
 
     /** Waits until a place has all held keys of a token. They stay if that fails. */
     public void requireAllSaved(UUID token) {
         if (waits()) {
-            requireSaved(store.read(tx -> newestHeld(tx, token)), () -> false);
+            List<UUID> keys = new ArrayList<>(store.read(tx -> newestHeld(tx, token)));
+            ownHeld.values().stream()
+                    .filter(note -> note.token().equals(token))
+                    .max(Comparator.comparingLong(UnsavedNote::seq))
+                    .ifPresent(note -> keys.add(note.id()));
+            requireSaved(keys, () -> false);
         }
     }
 
@@ -200,7 +232,7 @@ public final class KeySaving {
 
     /** Like {@link #requireUsable(UUID, HsmObject)}, for a key that is no object. */
     public void requireUsable(UUID key) {
-        if (!store.read(tx -> isHeld(tx, key))) {
+        if (!ownHeld.containsKey(key) && !store.read(tx -> isHeld(tx, key))) {
             return;
         }
         places.refresh();
@@ -228,15 +260,26 @@ public final class KeySaving {
                 : Optional.of("the change is in force, but not saved yet, so a restore would undo it: " + problems());
     }
 
+    /** Whether the store has places, and what is in the safe may not open their new chains. */
+    public boolean lacksVerifiedSeal() {
+        return store.read(this::removedSeals).isPresent();
+    }
+
+    private Optional<SafeSeals> removedSeals(StoreReader tx) {
+        return places.exist() ? SafeSeals.ifAllRemoved(tx) : Optional.empty();
+    }
+
     public Count count() {
         if (!store.read(UnsavedKeys::exists)) {
             begin();
         }
         return store.read(tx -> {
             UnsavedKeys list = UnsavedKeys.of(tx);
+            // Both are the newest keys, so the larger number includes the other.
+            Optional<SafeSeals> unopened = removedSeals(tx).filter(seals -> seals.keys() > list.keys());
             return new Count(
-                    list.keys(),
-                    list.since(),
+                    unopened.map(SafeSeals::keys).orElseGet(list::keys),
+                    unopened.map(SafeSeals::millis).or(list::since),
                     list.ofClients(),
                     list.newestFirst()
                             .limit(MOST_EXAMINED)
@@ -257,13 +300,21 @@ public final class KeySaving {
         }
     }
 
-    private boolean awaitKeys(Collection<UUID> keys) {
-        long seq = newestNote(keys);
+    private boolean awaitKeys(Collection<UUID> keys, Duration most) {
+        long own = keys.stream()
+                .map(ownHeld::get)
+                .filter(Objects::nonNull)
+                .mapToLong(UnsavedNote::seq)
+                .max()
+                .orElse(NOTHING);
+        long listed = newestNote(keys);
+        // A transaction that was rolled back has left a number that the log may not have reached.
+        long seq = own > listed ? Math.min(own, lastRecord()) : listed;
         if (seq == NOTHING) {
             return true;
         }
-        // Only the list decides, so that no key can be in use while another process withdraws it.
-        return await(seq, wait) && newestNote(keys) == NOTHING;
+        // The list has to agree, so that no key can be in use while another process withdraws it.
+        return await(seq, most) && newestNote(keys) == NOTHING;
     }
 
     private long newestNote(Collection<UUID> keys) {
@@ -282,6 +333,9 @@ public final class KeySaving {
         RunningCall.suspend();
         boolean isSaved = places.await(seq, most);
         missed.set(isSaved ? NOTHING : seq);
+        if (isSaved) {
+            ownHeld.values().removeIf(note -> note.seq() <= seq);
+        }
         return isSaved;
     }
 

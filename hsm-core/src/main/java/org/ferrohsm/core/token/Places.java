@@ -30,4 +30,7 @@ public interface Places {
 
     /** Whether a change of keys or rights is in no place yet. */
     boolean hasUnsent();
+
+    /** Whether a place of this process answers now, at the latest after {@code most}. */
+    boolean awaitAnswer(Duration most);
 }

@@ -39,9 +39,14 @@ public final class SteppedNode implements AutoCloseable {
     private final Application application;
 
     public SteppedNode(Path folder, Map<String, String> settings, SteppedTime time) {
+        this(folder, settings, time, Surroundings.REAL);
+    }
+
+    public SteppedNode(Path folder, Map<String, String> settings, SteppedTime time, Surroundings surroundings) {
         Map<String, String> environment =
                 Map.of("HOME", folder.toString(), "FERROHSM_STORE", "sqlite:" + folder.resolve("store.db"));
         HsmConfig config = TestTokens.withCheapPins(HsmConfig.load(environment, settings))
+                .withSurroundings(surroundings)
                 .withFailureLog(new RecordingFailureLog(logged));
         EngineParts computing = EngineParts.of(config, new FailedSelfTests(config, time));
         store = StoreOpener.unseal(config, StoreOpener.open(config, time, time::nanos), config.unsealer(), time::nanos);

@@ -38,6 +38,7 @@ final class BackupDisk implements AutoCloseable {
     private final Optional<BucketServer> bucket;
     private long capacity = Long.MAX_VALUE;
     private boolean wasSetUpWhileAway;
+    private boolean refusesDeletion;
 
     BackupDisk(World world, Path folder) {
         this.world = world;
@@ -110,6 +111,14 @@ final class BackupDisk implements AutoCloseable {
         unreadable.add(file);
     }
 
+    void refuseDeletion(boolean refuses) {
+        refusesDeletion = refuses;
+    }
+
+    boolean refusesDeletion() {
+        return refusesDeletion;
+    }
+
     void makeReadable() {
         unreadable.clear();
     }
@@ -148,6 +157,11 @@ final class BackupDisk implements AutoCloseable {
             }
 
             @Override
+            public void probe() throws PlaceException {
+                real.probe();
+            }
+
+            @Override
             public InputStream read(String name) throws PlaceException {
                 if (isFolder && isUnreadable(name)) {
                     throw failure("cannot read " + name + ": Input/output error");
@@ -176,6 +190,9 @@ final class BackupDisk implements AutoCloseable {
             @Override
             public void delete(String name) throws PlaceException {
                 faults.requireAlive();
+                if (isFolder && refusesDeletion) {
+                    throw failure("cannot delete " + name + ": Operation not permitted");
+                }
                 real.delete(name);
                 if (written.containsKey(name)) {
                     requireDue(chainOf(name), writer);

@@ -21,11 +21,15 @@ import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.core.boot.BackupPlaces;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.config.ConfigValues;
+import org.ferrohsm.core.http.Retries;
 
 /** A double of S3 that keeps its objects on the place's disk, and answers that disk's faults with errors. It checks no signature. */
 final class BucketServer implements AutoCloseable {
     /** How many objects one answer lists. It is small, so that most lists have several pages. */
     private static final int PAGE = 4;
+
+    /** One in so many requests fails in a way that the client has to answer by repeating it. */
+    private static final int TRANSIENT_EVERY = 13;
 
     private record Reply(int status, byte[] body) {
         static Reply empty(int status) {
@@ -43,6 +47,7 @@ final class BucketServer implements AutoCloseable {
     private final BackupDisk disk;
     private final Place objects;
     private final HttpServer server;
+    private int requests;
 
     BucketServer(BackupDisk disk) {
         this.disk = disk;
@@ -55,7 +60,8 @@ final class BucketServer implements AutoCloseable {
         Folders.write(home.resolve("s3.key"), "access-key-id = KEYID\nsecret-access-key = secret\n");
         client = BackupPlaces.of(
                 HsmConfig.of(ConfigValues.only(Map.of(), home)),
-                "s3:http://127.0.0.1:" + server.getAddress().getPort() + "/bucket");
+                "s3:http://127.0.0.1:" + server.getAddress().getPort() + "/bucket",
+                new Retries(time -> {}, () -> 0));
     }
 
     private void serve(HttpExchange exchange) throws IOException {
@@ -71,9 +77,13 @@ final class BucketServer implements AutoCloseable {
         }
     }
 
-    /** No error has a status that the client retries, because its pauses take real time. */
     private Reply answer(HttpExchange exchange, byte[] body) throws IOException {
         String name = exchange.getRequestURI().getPath().replaceFirst("^/bucket/?", "");
+        if (++requests % TRANSIENT_EVERY == 0) {
+            return exchange.getRequestMethod().equals("PUT")
+                    ? requests % 2 == 0 ? Reply.error(409, "ConditionalRequestConflict") : Reply.error(400, "RequestTimeout")
+                    : Reply.error(503, "SlowDown");
+        }
         if (disk.volume.isAway()) {
             return Reply.error(404, "NoSuchBucket");
         }
@@ -93,6 +103,9 @@ final class BucketServer implements AutoCloseable {
         return switch (exchange.getRequestMethod()) {
             case "HEAD" -> Reply.empty(200);
             case "DELETE" -> {
+                if (disk.refusesDeletion()) {
+                    yield Reply.error(403, "AccessDenied");
+                }
                 objects.delete(name);
                 yield Reply.empty(204);
             }

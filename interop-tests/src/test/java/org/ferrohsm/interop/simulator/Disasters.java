@@ -35,6 +35,7 @@ final class Disasters {
                     Need.PLACE,
                     (world, dice) -> unmount(world, world.place.volume, dice.chance("mount-point", 70))),
             disaster("place-full", Need.PLACE, (world, dice) -> place(world).fill()),
+            disaster("place-keeps-files", Need.PLACE, (world, dice) -> place(world).refuseDeletion(true)),
             disaster("place-damaged", Need.PLACE, Disasters::damagePlace),
             disaster(
                     "place-unreadable",

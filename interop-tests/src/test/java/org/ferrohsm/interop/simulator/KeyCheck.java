@@ -68,6 +68,22 @@ final class KeyCheck {
         return Outcome.DONE;
     }
 
+    /** If {@code doctor} asks for it, verifies the place on a machine that has only what is in the safe. */
+    Outcome verifySafe() {
+        if (world.truth.errors().stream().noneMatch(error -> error.contains("backup verify PLACE"))) {
+            return Outcome.DONE;
+        }
+        visitSafe();
+        world.awaitSenders();
+        String newest = world.place.chainsOf(world.site).stream()
+                .reduce("", (older, newer) -> " --log " + newer);
+        try (Site machine = newMachine(false, 1)) {
+            Outcome outcome = machine.first().commandAlone("backup verify " + world.place.volume.disk() + newest);
+            world.say("a new machine verifies the place: " + outcome);
+            return outcome;
+        }
+    }
+
     /** A machine with an empty store, and the seals from the safe. */
     Site newMachine(boolean isPostgres, int nodes) {
         Site site = new Site(world, isPostgres, nodes);

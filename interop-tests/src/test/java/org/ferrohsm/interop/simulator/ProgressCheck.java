@@ -123,6 +123,7 @@ final class ProgressCheck {
         world.anchor.mount();
         world.place.volume.mount();
         world.place.makeReadable();
+        world.place.refuseDeletion(false);
         world.site.start();
         world.keys.visitSafe();
         if (world.place.isFull()) {
@@ -152,6 +153,7 @@ final class ProgressCheck {
         world.say("the trouble is: " + trouble.get(0));
         Commands.advisedIn(String.join(" ", trouble)).forEach(world.honest::run);
         Commands.replacingLostSeals(String.join(" ", trouble)).forEach(world.honest::run);
+        world.keys.verifySafe();
         world.awaitSenders();
         return trouble(dice);
     }

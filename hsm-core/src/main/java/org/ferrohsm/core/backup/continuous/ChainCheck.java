@@ -4,6 +4,7 @@ package org.ferrohsm.core.backup.continuous;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.security.MessageDigest;
 import java.util.List;
 import org.ferrohsm.core.backup.ChainFile;
@@ -43,12 +44,29 @@ final class ChainCheck {
     /** The check before each increment, which costs the same however long the chain is. */
     boolean hasEnd(Chain chain) throws IOException {
         Chain.End end = chain.end();
-        return end.number() == 0 ? isListed(chain) : isIntact(chain, end.number(), end.file());
+        return end.number() == 0
+                ? isListed(chain)
+                : isIntact(chain, end.number(), end.file()) && (!isMarked(chain) || isListed(chain));
+    }
+
+    private boolean isMarked(Chain chain) {
+        try {
+            place.read(chain.prefix() + DamageMarks.NAME).close();
+            return true;
+        } catch (IOException e) {
+            // Usually there is none. The next listing finds one that cannot be read.
+            return false;
+        }
     }
 
     /** Whether all its files are there, with their sizes. */
     boolean isListed(Chain chain) throws IOException {
-        List<Place.Item> items = place.list(chain.prefix()).stream()
+        List<Place.Item> all = place.list(chain.prefix());
+        if (all.stream().anyMatch(item -> item.name().equals(chain.prefix() + DamageMarks.NAME))) {
+            rows.damaged(chain, "the chain " + chain.prefix() + " has failed `ferrohsm backup verify`");
+            return false;
+        }
+        List<Place.Item> items = all.stream()
                 .filter(item -> ChainFile.parse(item.name())
                         .filter(file -> file.number() <= chain.end().number())
                         .isPresent())
@@ -75,7 +93,7 @@ final class ChainCheck {
             byte[] file;
             try (InputStream in = place.read(name)) {
                 file = in.readNBytes(Increment.MAX_BYTES + 1);
-            } catch (PlaceException e) {
+            } catch (IOException e) {
                 return missing(chain, name, e);
             }
             if (!Digest.of(file).equals(expected)) {
@@ -96,18 +114,26 @@ final class ChainCheck {
                 digest.update(part, 0, read);
                 left -= read;
             }
-        } catch (PlaceException e) {
+        } catch (IOException e) {
             return missing(chain, name, e);
         }
         return Digest.wrap(digest.digest()).equals(expected) || changed(chain, name);
     }
 
-    private boolean missing(Chain chain, String name, PlaceException failure) throws PlaceException {
-        if (failure.kind() != PlaceException.Kind.NO_SUCH_FILE) {
-            throw failure;
+    /** Gives up the chain if the fault lies with this file, and throws if it lies with the place. */
+    private boolean missing(Chain chain, String name, IOException failure) throws IOException {
+        if (failure instanceof PlaceException known && known.kind() == PlaceException.Kind.NO_SUCH_FILE) {
+            rows.damaged(chain, "the file " + name + " is missing");
+            return false;
         }
-        rows.damaged(chain, "the file " + name + " is missing");
-        return false;
+        place.probe();
+        try (InputStream in = place.read(name)) {
+            in.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException again) {
+            rows.damaged(chain, "the file " + name + " cannot be read");
+            return false;
+        }
+        throw failure;
     }
 
     private boolean changed(Chain chain, String name) {

@@ -189,6 +189,14 @@ public final class ContinuousBackups implements AutoCloseable {
         return hasPlaces() && (waiter.await(isDone, most) || isSaved(position));
     }
 
+    /** Whether one of this process's places answers within this time, also if it lacks nothing. */
+    public boolean awaitAnswer(Duration most) {
+        Map<PlaceSender, Long> asked = new LinkedHashMap<>();
+        senders.forEach(sender -> asked.put(sender, sender.probe()));
+        return waiter.await(
+                () -> asked.entrySet().stream().anyMatch(each -> each.getKey().hasAnswered(each.getValue())), most);
+    }
+
     private boolean awaitUntil(BooleanSupplier isDone, Duration most) {
         long deadline = System.nanoTime() + most.toNanos();
         try {
@@ -253,6 +261,9 @@ public final class ContinuousBackups implements AutoCloseable {
         if (!state.failedTrial.isEmpty()) {
             notices.add("no chain is deleted in " + name + ", because " + state.failedTrial);
         }
+        for (FailedChore.Kind chore : FailedChore.Kind.values()) {
+            chore.load(parts, tx, name).map(FailedChore::text).ifPresent(notices::add);
+        }
         if (!state.foreign.isEmpty()) {
             notices.add("a copy of this store has written to " + state.foreign + " in " + name
                     + ": stop the copy or give it another place, and delete that chain when you need no key from it");
@@ -311,7 +322,11 @@ public final class ContinuousBackups implements AutoCloseable {
             } else if (!failed.isEmpty()) {
                 problems.add("in " + name + ", " + failed);
             }
-            sender.failure().ifPresent(problems::add);
+            sender.failure()
+                    .or(() -> parts.store()
+                            .read(tx -> FailedChore.Kind.CHECKING.load(parts, tx, name))
+                            .map(FailedChore::text))
+                    .ifPresent(problems::add);
         }
         return problems;
     }

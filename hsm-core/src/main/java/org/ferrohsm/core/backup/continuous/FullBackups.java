@@ -28,6 +28,7 @@ import org.ferrohsm.core.backup.ChainFile;
 import org.ferrohsm.core.backup.Manifest;
 import org.ferrohsm.core.backup.Progress;
 import org.ferrohsm.core.backup.place.Place;
+import org.ferrohsm.core.backup.place.PlaceException;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.seal.RootEntry;
 import org.ferrohsm.crypto.primitive.HostJce;
@@ -64,15 +65,17 @@ final class FullBackups implements AutoCloseable {
 
     /** @param progress may end the backup by throwing */
     void send(PlaceState state, String why, Progress progress) throws IOException {
-        if (!state.isSetUp) {
+        if (!state.isSetUp && !parts.store().read(tx -> UsedPlaces.mayInclude(tx, place.name()))) {
             place.setUp();
         }
         // Fails if the place is away, before the store is read.
-        place.list(parts.audit().id() + "/none/");
-        if (place.isLocked() && hasShares(progress)) {
+        place.probe();
+        if (mayBeLocked() && hasShares(progress)) {
             check.requireUnlocked();
         }
         parts.store().useReserve(ReserveUse.BACKUP);
+        rows.update((tx, now) -> UsedPlaces.add(tx, place.name()));
+        SealReceipts.exchange(parts, place);
         Staged backup = staged;
         if (backup == null || !isUsable(backup.chain, state.chain)) {
             close();
@@ -83,6 +86,15 @@ final class FullBackups implements AutoCloseable {
         place.add(backup.chain.file(0).name(), keptOpen(Channels.newInputStream(backup.file.position(0))));
         rows.begun(backup.chain);
         close();
+    }
+
+    private boolean mayBeLocked() {
+        try {
+            return place.isLocked();
+        } catch (PlaceException e) {
+            // Only a co-signer needs the permission to ask, and it asks again.
+            return true;
+        }
     }
 
     private boolean isUsable(Chain offered, @Nullable Chain current) {

@@ -164,7 +164,13 @@ final class Increments {
         if (file.length > Increment.MAX_BYTES) {
             throw new Gap(ChainReason.TOO_LARGE);
         }
-        return new Sealed(file, after(end, increment, file));
+        Chain.End next = after(end, increment, file);
+        // Neither this file nor a full backup would count as saved, so each would be followed by another.
+        if (!next.isIn(tx)) {
+            throw Fault.DEVICE_ERROR.because("record " + (next.records() - 1)
+                    + " of the store's audit log is missing or changed: run `ferrohsm audit verify`");
+        }
+        return new Sealed(file, next);
     }
 
     private static List<Change> changes(StoreReader tx, Map<Note.Name, Note.Row> changed) {

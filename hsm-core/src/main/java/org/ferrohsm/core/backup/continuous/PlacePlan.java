@@ -95,7 +95,7 @@ record PlacePlan(
                 return actions;
             }
         }
-        actions.add(forWorker());
+        actions.add(forWorker(whyNewChain().isPresent()));
         return actions;
     }
 
@@ -150,7 +150,16 @@ record PlacePlan(
         return chain != null && isUrgentAfter(chain.end().change()) ? memory.stepsBehind + 1 : 0;
     }
 
-    private PlaceAction forWorker() {
+    /** Whether retention follows an increment that the place has refused, since it may make room. */
+    boolean cleansAfterRefusal() {
+        return forWorker(false) == APPLY_RETENTION;
+    }
+
+    boolean isRetentionDue() {
+        return stored.chain != null && (demand.wantsTrial || since(stored.readBackMillis) >= READ_BACK_EVERY);
+    }
+
+    private PlaceAction forWorker(boolean needsChain) {
         if (worker.isRunning()) {
             return AWAIT_WORKER;
         }
@@ -158,8 +167,7 @@ record PlacePlan(
         if (replacesLostChain() && lostChains() >= MOST_LOST_PER_MINUTE) {
             return REFUSE_CHAIN;
         }
-        boolean needsChain = whyNewChain().isPresent();
-        if (!needsChain && !demand.wantsTrial && since(stored.readBackMillis) < READ_BACK_EVERY) {
+        if (!needsChain && !isRetentionDue()) {
             return IDLE;
         }
         if (stored.lease

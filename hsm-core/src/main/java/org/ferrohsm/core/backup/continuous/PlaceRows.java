@@ -194,6 +194,7 @@ final class PlaceRows {
         state.chain = null;
         state.closed = "";
         state.readBackMillis = 0;
+        FailedChore.Kind.CHECKING.succeeded(tx, place);
     }
 
     private void saved(StoreWriter tx, PlaceState state, Chain chain) {

@@ -56,11 +56,13 @@ public final class PlaceSender {
     private final AtomicLong wantedRecords = new AtomicLong();
     private final AtomicLong wantedChange = new AtomicLong();
     private final AtomicLong flushes = new AtomicLong();
+    private final AtomicLong probes = new AtomicLong();
     private final AtomicBoolean hasWorkEnded = new AtomicBoolean();
     private volatile boolean stopped;
 
     // Steps tell other threads of their progress through these.
     private volatile long flushed;
+    private volatile long probed;
     private volatile Chain.@Nullable End saved;
     private volatile @Nullable Long stepBegan;
 
@@ -149,6 +151,7 @@ public final class PlaceSender {
                     || end == null
                     || hasWorkEnded.getAndSet(false)
                     || !isFlushed()
+                    || !hasAnswered(probes.get())
                     || wantedRecords.get() > end.records()
                     || wantedChange.get() > end.change()) {
                 return;
@@ -175,6 +178,11 @@ public final class PlaceSender {
         try {
             stepBegan = System.nanoTime();
             hasMore = planAndPerform(asked != flushed, longWork, done);
+            long probe = probes.get();
+            if (!hasAnswered(probe) && saved != null) {
+                place.probe();
+                probed = probe;
+            }
         } catch (IOException | RuntimeException | Error e) {
             problem.set(PlaceProblem.faultOf(e), problem.log(e));
         } finally {
@@ -209,6 +217,15 @@ public final class PlaceSender {
                     return plan.hasMoreAfter(done);
                 }
             }
+        } catch (IOException e) {
+            if (plan.actions().get(done.size()) != PlaceAction.SEND_INCREMENT) {
+                throw e;
+            }
+            problem.set(PlaceProblem.faultOf(e), problem.log(e));
+            if (plan.cleansAfterRefusal()) {
+                done.add(perform(PlaceAction.APPLY_RETENTION, plan, view, longWork));
+            }
+            return plan.hasMoreAfter(done);
         } finally {
             memory = plan.memoryAfter(done);
         }
@@ -238,7 +255,7 @@ public final class PlaceSender {
                         state.saved(tx).isPresent(),
                         records,
                         journal.map(known -> new PlacePlan.Notes(known.last, known.urgent)),
-                        state.readBackMillis,
+                        Retention.lastMillis(parts, tx, place.name(), state),
                         state.worker.equals(Scopes.STORE)
                                 ? Optional.empty()
                                 : Optional.of(new PlacePlan.Lease(state.worker.equals(process), state.workerMillis))),
@@ -261,7 +278,7 @@ public final class PlaceSender {
             case LIST_CHAIN -> list(view.state) ? action : PlaceAction.GIVE_UP_CHAIN;
             case SEND_INCREMENT -> send(view) ? action : PlaceAction.GIVE_UP_INCREMENT;
             case BEGIN_CHAIN ->
-                worker.beginChain(view.state, plan.whyNewChain().orElseThrow(), isFlushing, longWork)
+                worker.beginChain(view.state, plan.whyNewChain().orElseThrow(), plan.isRetentionDue(), isFlushing, longWork)
                         ? action
                         : PlaceAction.AWAIT_LEASE;
             case APPLY_RETENTION ->
@@ -281,7 +298,9 @@ public final class PlaceSender {
         if (!state.foreign.isEmpty() && place.list(state.foreign).isEmpty()) {
             rows.update((tx, now) -> now.foreign = "");
         }
-        return check.isListed(Objects.requireNonNull(state.chain));
+        boolean isListed = check.isListed(Objects.requireNonNull(state.chain));
+        SealReceipts.exchange(parts, place);
+        return isListed;
     }
 
     private boolean send(View view) throws IOException {
@@ -291,6 +310,17 @@ public final class PlaceSender {
         Optional<Chain.End> end = increments.send(Objects.requireNonNull(view.state.chain));
         saved = end.orElse(null);
         return end.isPresent();
+    }
+
+    /** Asks whether the place works now. Returns the number for {@link #hasAnswered}. */
+    long probe() {
+        long number = probes.incrementAndGet();
+        wakeUps.release();
+        return number;
+    }
+
+    boolean hasAnswered(long probe) {
+        return probed >= probe;
     }
 
     /** Asks for one more attempt at everything that is due, also after a failure. */

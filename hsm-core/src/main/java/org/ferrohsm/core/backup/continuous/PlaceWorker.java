@@ -73,22 +73,33 @@ final class PlaceWorker {
     }
 
     /** Returns false if another process has taken the lease, or has changed the chain. */
-    boolean beginChain(PlaceState seen, ChainReason why, boolean isFlushing, Executor executor) {
-        return start(
-                seen,
-                isFlushing,
-                executor,
-                leased -> fullBackups.send(leased, why.text, (done, total) -> requireRunning()));
+    boolean beginChain(
+            PlaceState seen, ChainReason why, boolean isRetentionDue, boolean isFlushing, Executor executor) {
+        Work backup = leased -> fullBackups.send(leased, why.text, (done, total) -> requireRunning());
+        return start(seen, isFlushing, executor, leased -> {
+            try {
+                backup.run(leased);
+            } catch (IOException e) {
+                if (!isRetentionDue) {
+                    throw e;
+                }
+                // The place may be full of chains that are due.
+                retain(leased);
+                backup.run(leased);
+            }
+        });
     }
 
     /** Returns false if another process has taken the lease, or has changed the chain. */
     boolean applyRetention(PlaceState seen, boolean isFlushing, Executor executor) {
-        return start(seen, isFlushing, executor, leased -> {
-            boolean tries = wantsTrial;
-            if (leased.chain != null && retention.apply(leased.chain, tries, this::requireRunning) && tries) {
-                wantsTrial = false;
-            }
-        });
+        return start(seen, isFlushing, executor, this::retain);
+    }
+
+    private void retain(PlaceState leased) {
+        boolean tries = wantsTrial;
+        if (leased.chain != null && retention.apply(leased.chain, tries, this::requireRunning) && tries) {
+            wantsTrial = false;
+        }
     }
 
     private boolean start(PlaceState seen, boolean isFlushing, Executor executor, Work work) {

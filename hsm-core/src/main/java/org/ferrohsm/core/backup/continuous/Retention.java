@@ -8,13 +8,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.ferrohsm.audit.record.AuditText;
 import org.ferrohsm.core.backup.ChainFile;
+import org.ferrohsm.core.backup.continuous.FailedChore.Kind;
 import org.ferrohsm.core.backup.continuous.PlaceRows.Earlier;
 import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.core.backup.place.PlaceException;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.store.api.StoreReader;
 
 /**
  * Deletes a place's old chains, after it has read back the current one and restored it on trial. It goes by the store's own list and not by what it finds in the
@@ -41,13 +44,41 @@ final class Retention {
         this.check = check;
     }
 
+    /** When this work last ran, for the plan. After a failure it is the present during the pause, and then 0. */
+    static long lastMillis(SenderParts parts, StoreReader tx, String place, PlaceState state) {
+        long now = parts.clock().millis();
+        return Kind.CHECKING
+                .load(parts, tx, place)
+                .map(failed -> failed.isPaused(now) ? now : 0)
+                .or(() -> Kind.CLEANING
+                        .load(parts, tx, place)
+                        .filter(failed -> !failed.isPaused(now))
+                        .map(failed -> 0L))
+                .orElse(state.readBackMillis);
+    }
+
     /**
-     * Returns false if the chain has been given up, and so was not tried.
+     * Returns false if the chain has been given up, and so was not tried. A failure of the place becomes a {@link FailedChore}.
      *
      * @param alwaysTries whether the chain is restored on trial even if nothing is to be deleted
      * @param beforeEach may end the work by throwing
      */
-    boolean apply(Chain current, boolean alwaysTries, Runnable beforeEach) throws IOException {
+    boolean apply(Chain current, boolean alwaysTries, Runnable beforeEach) {
+        String work = "checking the backups in " + place.name();
+        try {
+            boolean isTried = checkAndClean(current, alwaysTries, beforeEach);
+            rows.update((tx, state) -> Kind.CHECKING.succeeded(tx, place.name()));
+            parts.failures().succeeded(work);
+            return isTried;
+        } catch (IOException e) {
+            beforeEach.run();
+            String why = work + " has failed: " + parts.failures().failed(work, e);
+            rows.update((tx, state) -> Kind.CHECKING.failed(parts, tx, place.name(), why));
+            return true;
+        }
+    }
+
+    private boolean checkAndClean(Chain current, boolean alwaysTries, Runnable beforeEach) throws IOException {
         age();
         List<Earlier> earlier = parts.store().read(rows::earlier);
         long erased = parts.store()
@@ -81,23 +112,60 @@ final class Retention {
                         old -> old.endedMillis() - old.chain().start().millis()))
                 .limit(Math.max(0, young.size() - SPARE_CHAINS - parts.keep().toDays()))
                 .forEach(due::add);
-        boolean tries = alwaysTries || due.stream().anyMatch(old -> old.endedMillis() != 0);
-        if (tries && !passesTrial(current, now, beforeEach)) {
-            return true;
-        }
-        for (Earlier old : due) {
-            // Increments went on in the old chain while the new full backup was written.
-            if (old.chain().end().records() <= current.end().records()) {
-                delete(old.chain(), beforeEach);
-            }
+        Predicate<Earlier> hasOldShares = old -> hasErasedSecret(old.chain(), current, erased);
+        boolean isPaused = due.stream().noneMatch(hasOldShares)
+                && parts.store()
+                        .read(tx -> Kind.CLEANING.load(parts, tx, place.name()))
+                        .filter(failed -> failed.isPaused(now))
+                        .isPresent();
+        if (alwaysTries || !isPaused) {
+            boolean tries = alwaysTries || due.stream().anyMatch(old -> old.endedMillis() != 0);
+            boolean mayDelete = !tries
+                    || ((alwaysTries || !replacesFailedChain(current, now)) && passesTrial(current, now, beforeEach));
+            clean(mayDelete ? due : List.of(), current, hasOldShares, beforeEach);
+            rows.updateWith(current, (tx, state) -> state.failedTrial = mayDelete ? "" : state.failedTrial);
         }
         String kept = keptForSeals;
         rows.updateWith(current, (tx, state) -> {
             state.readBackMillis = now;
             state.keptForSeals = kept;
-            state.failedTrial = "";
         });
         return true;
+    }
+
+    /** Such a chain is not tried at once. If the fault lies in the store, it would be replaced too, and so on without end. */
+    private boolean replacesFailedChain(Chain chain, long now) {
+        return Math.abs(now - chain.start().millis()) < YOUNG.toMillis()
+                && !parts.store().read(rows::load).failedTrial.isEmpty();
+    }
+
+    /** A chain that cannot be deleted does not keep the others. Only one with a co-signer's old shares is more than a warning. */
+    private void clean(List<Earlier> due, Chain current, Predicate<Earlier> hasOldShares, Runnable beforeEach)
+            throws IOException {
+        IOException refusal = null;
+        for (Earlier old : due) {
+            try {
+                // Increments went on in the old chain while the new full backup was written.
+                if (old.chain().end().records() <= current.end().records()) {
+                    delete(old.chain(), beforeEach);
+                }
+            } catch (IOException e) {
+                if (hasOldShares.test(old)) {
+                    throw new IOException(
+                            "a co-signer's old shares are still in " + old.chain().prefix() + ": " + e.getMessage(), e);
+                }
+                refusal = e;
+            }
+        }
+        String work = "deleting old chains in " + place.name();
+        if (refusal == null) {
+            rows.update((tx, state) -> Kind.CLEANING.succeeded(tx, place.name()));
+            parts.failures().succeeded(work);
+        } else {
+            String why = "old chains stay in " + place.name() + " until it lets them be deleted: "
+                    + parts.failures().failed(work, refusal);
+            rows.update((tx, state) -> Kind.CLEANING.failed(parts, tx, place.name(), why));
+        }
     }
 
     private void age() {
@@ -117,10 +185,8 @@ final class Retention {
             String text = parts.failures().failed(trial, e);
             String why = AuditText.bounded("a trial restore of " + chain.prefix() + " failed: " + text);
             rows.updateWith(chain, (tx, state) -> {
-                state.readBackMillis = now;
                 state.failedTrial = why;
-                // If a young chain fails, the next one would too, and so on without end.
-                if (e.fault() == Fault.DATA_INVALID && now - chain.start().millis() > YOUNG.toMillis()) {
+                if (e.fault() == Fault.DATA_INVALID) {
                     state.closed = ChainReason.TRIAL_FAILED.text;
                 }
                 rows.record(tx, e.fault(), why);
@@ -166,6 +232,7 @@ final class Retention {
                 place.delete(file.name());
             }
             if (!isForeign) {
+                place.delete(chain.prefix() + DamageMarks.NAME);
                 place.delete(chain.prefix() + LINEAGE);
             }
         } catch (PlaceException e) {

@@ -11,9 +11,11 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ferrohsm.core.anchor.AnchorSettings;
 import org.ferrohsm.core.backup.place.PlaceException.Kind;
@@ -34,6 +36,13 @@ final class Bucket {
 
     private static final Duration LIMIT = Duration.ofSeconds(10);
     private static final int SLOWEST_BYTES_PER_SECOND = 64 << 10;
+
+    private static final Pattern AWS_HOST =
+            Pattern.compile("(?:.*\\.)?s3[.-](?:.*\\.)?([a-z]{2}(?:-[a-z]+)+-\\d+)\\.(?:vpce\\.)?amazonaws\\.com(?:\\.cn)?");
+
+    /** The errors with a status of 400 or 409 after which a request should be repeated. */
+    private static final Set<String> TRANSIENT =
+            Set.of("RequestTimeout", "ConditionalRequestConflict", "OperationAborted");
 
     final String name;
 
@@ -87,7 +96,7 @@ final class Bucket {
                 byte[] md5 = settings.engines().digest("MD5").digest(body);
                 all.put("content-md5", Base64.getEncoder().encodeToString(md5));
             }
-            return retries.send(() -> sender.send(method, uri, sign(method, uri, all, body), body, limit));
+            return retries.send(() -> sender.send(method, uri, sign(method, uri, all, body), body, limit), Bucket::isTransient);
         } catch (IOException | HsmException e) {
             if (e instanceof HsmException) {
                 keys = null;
@@ -98,6 +107,19 @@ final class Bucket {
         }
     }
 
+    private static boolean isTransient(HttpAnswer answer) {
+        return answer.isTransient()
+                || (answer.status() / 100 == 4
+                        && text(body(answer), "Code").filter(TRANSIENT::contains).isPresent());
+    }
+
+    /** The region that an address of AWS names. It accepts no signature for another. */
+    static Optional<String> region(URI server) {
+        return Optional.of(AWS_HOST.matcher(String.valueOf(server.getHost())))
+                .filter(Matcher::matches)
+                .map(host -> host.group(1));
+    }
+
     private Map<String, String> sign(String method, URI uri, SortedMap<String, String> headers, byte[] body) {
         Supplier<AccessKey> known = keys;
         if (known == null) {
@@ -106,7 +128,7 @@ final class Bucket {
         }
         return known.get()
                 .sign(
-                        settings.s3Region(),
+                        region(server).orElseGet(settings::s3Region),
                         "s3",
                         method,
                         uri,

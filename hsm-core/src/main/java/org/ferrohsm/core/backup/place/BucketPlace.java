@@ -32,6 +32,7 @@ public final class BucketPlace implements Place {
     private static final Map<String, String> IF_ABSENT = Map.of("if-none-match", "*");
 
     private final Bucket bucket;
+    private volatile boolean isProbed;
 
     /** The place at {@code https://host/bucket/prefix}, with the key and the region that anchors use. */
     public BucketPlace(URI url, AnchorSettings settings, Retries retries) {
@@ -51,6 +52,29 @@ public final class BucketPlace implements Place {
     /** A bucket that is away does not look empty, so it needs no marker. */
     @Override
     public void setUp() {}
+
+    /** Writes the marker until that is refused, and reads it. Two nodes could overwrite each other's files in a bucket that never refuses. */
+    @Override
+    public void probe() throws PlaceException {
+        isProbed = false;
+        // The first write may be the one that creates it.
+        for (int write = 1; create("PUT", FolderPlace.MARKER, "", FolderPlace.MARKER_TEXT.getBytes(UTF_8)); write++) {
+            if (write == 2) {
+                throw noConditionalWrites();
+            }
+        }
+        read(FolderPlace.MARKER);
+        list("none/");
+        isProbed = true;
+    }
+
+    private PlaceException noConditionalWrites() {
+        return new PlaceException(
+                Kind.UNAVAILABLE,
+                "the place " + name() + " has no conditional writes (If-None-Match), so one backup could overwrite"
+                        + " another: upgrade its server, or name another place in backup.to",
+                null);
+    }
 
     @Override
     public List<Item> list(String prefix) throws PlaceException {
@@ -111,10 +135,12 @@ public final class BucketPlace implements Place {
 
     @Override
     public void add(String name, InputStream content) throws PlaceException {
+        if (!isProbed) {
+            probe();
+        }
         DigestInputStream in = new DigestInputStream(content, HostJce.sha256());
         try {
-            // Some servers ignore If-None-Match, and under object lock every PUT makes a version that nobody can
-            // delete.
+            // This spares the upload of a file that is there.
             if (head(name).isEmpty() && upload(name, in)) {
                 return;
             }
@@ -175,8 +201,7 @@ public final class BucketPlace implements Place {
     private boolean create(String method, String name, String query, byte[] body) throws PlaceException {
         HttpAnswer answer = bucket.send(method, name, query, IF_ABSENT, body);
         if (answer.status() == 501) {
-            // This server has no conditional writes.
-            answer = bucket.send(method, name, query, Map.of(), body);
+            throw noConditionalWrites();
         }
         // S3 can report a failure to join the parts after it has sent the status 200.
         if (answer.status() != 412
@@ -210,9 +235,18 @@ public final class BucketPlace implements Place {
             return;
         }
         PlaceException refusal = bucket.refused("delete " + name, answer);
-        throw answer.status() / 100 == 4 && isLocked()
+        throw answer.status() / 100 == 4 && isKnownLocked()
                 ? new PlaceException(Kind.LOCKED, refusal.getMessage() + "; the bucket has object lock", null)
                 : refusal;
+    }
+
+    private boolean isKnownLocked() {
+        try {
+            return isLocked();
+        } catch (PlaceException e) {
+            // The key need not have that permission, and the caller reports the refusal itself.
+            return false;
+        }
     }
 
     @Override

@@ -37,9 +37,7 @@ import org.ferrohsm.platform.PrivateFiles;
 public final class FolderPlace implements Place {
     public static final String MARKER = "ferrohsm-place";
 
-    private static final byte[] MARKER_TEXT =
-            "This folder has FerroHSM's continuous backups. Do not remove this file.\n"
-                    .getBytes(StandardCharsets.UTF_8);
+    static final String MARKER_TEXT = "This folder has FerroHSM's continuous backups. Do not remove this file.\n";
 
     private final Path folder;
 
@@ -66,7 +64,7 @@ public final class FolderPlace implements Place {
             }
             createFolder(folder);
             if (!Files.exists(marker)) {
-                Durable.replace(marker, MARKER_TEXT);
+                Durable.replace(marker, MARKER_TEXT.getBytes(StandardCharsets.UTF_8));
             }
         } catch (IOException e) {
             throw failure("write to", e);
@@ -154,6 +152,7 @@ public final class FolderPlace implements Place {
         try {
             createFolder(parent(file));
             try (FileChannel out = PrivateFiles.create(part)) {
+                PrivateFiles.copyOwner(folder, part);
                 content.transferTo(Channels.newOutputStream(out));
                 out.force(true);
             }
@@ -188,11 +187,32 @@ public final class FolderPlace implements Place {
     }
 
     private void createFolder(Path wanted) throws IOException {
-        if (!Files.isDirectory(wanted)) {
-            if (!wanted.equals(folder)) {
-                createFolder(parent(wanted));
+        if (Files.isDirectory(wanted)) {
+            return;
+        }
+        if (!wanted.equals(folder)) {
+            createFolder(parent(wanted));
+        }
+        if (wanted.equals(folder) || PrivateFiles.isOwn(folder)) {
+            PrivateFiles.createFolders(wanted);
+        } else {
+            createForOwner(wanted);
+        }
+        Durable.sync(wanted);
+    }
+
+    /** The folder changes its owner under a random name, so that no link in its path can make root give another one away. */
+    private void createForOwner(Path wanted) throws IOException {
+        Path fresh = PrivateFiles.createFolders(Durable.aside(wanted));
+        try {
+            PrivateFiles.copyOwner(folder, fresh);
+            Files.move(fresh, wanted);
+        } catch (FileSystemException e) {
+            if (!Files.isDirectory(wanted)) {
+                throw e;
             }
-            Durable.sync(PrivateFiles.createFolders(wanted));
+        } finally {
+            DurableFiles.discard(fresh);
         }
     }
 
@@ -250,7 +270,7 @@ public final class FolderPlace implements Place {
         }
     }
 
-    /** Names the owner of what is in the way, since a command that root has run leaves files that the daemon cannot open. */
+    /** Names the owner of what is in the way, since the daemon cannot open what another account has copied there. */
     private static String culprit(AccessDeniedException denied) {
         for (Path path = Path.of(String.valueOf(denied.getFile())); path != null; path = path.getParent()) {
             try {

@@ -30,6 +30,11 @@ public interface Place {
      */
     void setUp() throws PlaceException;
 
+    /** Fails if the place is away, or lacks something that a writer relies on. */
+    default void probe() throws PlaceException {
+        list("none/");
+    }
+
     /** The files whose names begin with {@code prefix}, sorted by name. */
     List<Item> list(String prefix) throws PlaceException;
 

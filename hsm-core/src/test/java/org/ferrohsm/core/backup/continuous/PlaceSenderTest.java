@@ -230,13 +230,14 @@ class PlaceSenderTest {
     }
 
     @Test
-    void a_failed_trial_restore_is_logged() {
+    void a_chain_that_fails_its_trial_is_logged_and_gets_no_more_keys() {
         settle();
         node.addKey();
         settle();
         node.deleteKeysWithoutRecord();
         sender.flushAndTry();
-        settle();
+        sender.step(Runnable::run);
+        assertStep(BEGIN_CHAIN);
         assertEquals(List.of("the trial restore from " + store.place + " failed"), node.logged);
     }
 }

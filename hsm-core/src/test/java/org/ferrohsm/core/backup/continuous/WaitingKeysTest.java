@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.HsmException;
@@ -20,6 +22,8 @@ import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.fixture.BackedUpStore;
 import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.core.token.KeySaving;
+import org.ferrohsm.store.api.Scopes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,6 +79,29 @@ class WaitingKeysTest {
                 daemon.hsm.servedBy(daemon.hsm.config()::daemon);
             }
             BackedUpStore.key(alone, session, "after the removal");
+        }
+    }
+
+    @Test
+    void a_key_whose_note_is_removed_from_the_database_still_waits(@TempDir Path folder) throws IOException {
+        BackedUpStore store = new BackedUpStore(folder);
+        store.settings.put("backup.wait", "1");
+        try (HsmFixture fixture = store.openWithToken()) {
+            KeySaving saving = fixture.hsm.backups().saving();
+            UUID key = new UUID(1, 1);
+            store.unmount(fixture);
+            fixture.hsm.store().write(tx -> {
+                saving.note(tx, tx.tokens().get(0).id(), key);
+                return fixture.hsm.auditLog().append(tx, AuditEvent.of(AuditAction.LOGIN).build());
+            });
+            store.tamper(tx -> tx.removeEntry(Scopes.STORE, "audit.unsaved." + key));
+
+            assertEquals(
+                    Optional.of(Reason.NOT_SAVED),
+                    assertThrows(HsmException.class, () -> saving.requireUsable(key)).reason());
+            store.mount();
+            BackedUpStore.save(fixture);
+            saving.requireUsable(key);
         }
     }
 }

@@ -14,7 +14,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,13 @@ final class BucketDouble implements AutoCloseable {
     final AtomicInteger lostAnswers = new AtomicInteger();
 
     volatile boolean refuses;
+    volatile boolean refusesDeletion;
+
+    /** The status for a conditional write to a name that is taken. */
+    volatile int statusIfTaken = 412;
+
+    /** The status and the code with which each of the next writes fails. */
+    final Queue<Map.Entry<Integer, String>> errors = new ConcurrentLinkedQueue<>();
 
     private final TreeMap<String, byte[]> objects = new TreeMap<>();
     private final ByteArrayOutputStream parts = new ByteArrayOutputStream();
@@ -61,6 +70,9 @@ final class BucketDouble implements AutoCloseable {
         if (refuses) {
             return new Reply(403, "<Error><Code>RequestTimeTooSkewed</Code></Error>");
         }
+        if (refusesDeletion && (exchange.getRequestMethod().equals("DELETE") || query.startsWith("object-lock"))) {
+            return new Reply(403, "<Error><Code>AccessDenied</Code></Error>");
+        }
         if (key.isEmpty()) {
             return list(query);
         }
@@ -80,8 +92,12 @@ final class BucketDouble implements AutoCloseable {
     }
 
     private Reply put(String key, byte[] content) {
+        Map.Entry<Integer, String> error = errors.poll();
+        if (error != null) {
+            return new Reply(error.getKey(), "<Error><Code>" + error.getValue() + "</Code></Error>");
+        }
         if (objects.putIfAbsent(key, content) != null) {
-            return new Reply(412, "");
+            return new Reply(statusIfTaken, "");
         }
         return new Reply(lostAnswers.getAndDecrement() > 0 ? 503 : 200, "");
     }

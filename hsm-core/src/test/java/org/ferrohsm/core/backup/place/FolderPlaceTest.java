@@ -12,6 +12,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.ferrohsm.core.backup.place.PlaceException.Kind;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class FolderPlaceTest extends PlaceContract {
@@ -60,6 +63,19 @@ class FolderPlaceTest extends PlaceContract {
 
         for (String name : List.of("../x", "/x", "a//x", "a\\x", "")) {
             assertThrows(IllegalArgumentException.class, () -> place.add(name, ONE), name);
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "user.name", matches = "root")
+    @EnabledOnOs(OS.LINUX)
+    void what_root_adds_belongs_to_the_owner_of_the_place() throws IOException {
+        Place place = place();
+        Files.setAttribute(folder.resolve("place"), "unix:uid", 65534);
+        place.add("a/b/x", ONE);
+
+        for (String name : List.of("a", "a/b", "a/b/x")) {
+            assertEquals(65534, Files.getAttribute(folder.resolve("place").resolve(name), "unix:uid"), name);
         }
     }
 }

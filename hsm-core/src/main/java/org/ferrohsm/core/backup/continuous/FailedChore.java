@@ -1,0 +1,68 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.backup.continuous;
+
+import java.io.DataOutput;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
+
+/**
+ * The last failure of work on a place that no new key waits for. It is stored, so that short-lived processes keep to its pause too.
+ *
+ * @param text a sentence for the findings
+ */
+record FailedChore(String text, long millis, long pauseMillis) implements StateEntries.Encodable {
+    private static final long FIRST_PAUSE = Duration.ofMinutes(1).toMillis();
+    private static final long LONGEST_PAUSE = Duration.ofDays(1).toMillis();
+
+    /** Each attempt reads the whole chain, so the pause grows quickly. */
+    private static final int GROWTH = 10;
+
+    private static final int MOST_CHARS = 2000;
+
+    /** Each fails and pauses by itself. */
+    enum Kind {
+        CHECKING,
+        CLEANING;
+
+        Optional<FailedChore> load(SenderParts parts, StoreReader tx, String place) {
+            return parts.entries().load(tx, entry(place));
+        }
+
+        void failed(SenderParts parts, StoreWriter tx, String place, String text) {
+            long pause = load(parts, tx, place)
+                    .map(last -> Math.min(GROWTH * last.pauseMillis, LONGEST_PAUSE))
+                    .orElse(FIRST_PAUSE);
+            String kept = text.substring(0, Math.min(text.length(), MOST_CHARS));
+            parts.entries().save(tx, entry(place), new FailedChore(kept, parts.clock().millis(), pause));
+        }
+
+        void succeeded(StoreWriter tx, String place) {
+            entry(place).remove(tx);
+        }
+
+        private StoreEntry<FailedChore> entry(String place) {
+            return EntryKind.PLACE_SETTING
+                    .inStore(name().toLowerCase(Locale.ROOT) + "." + PlaceState.id(place))
+                    .as(StateEntries.codec(
+                            chore -> chore, in -> new FailedChore(in.readUTF(), in.readLong(), in.readLong())));
+        }
+    }
+
+    boolean isPaused(long now) {
+        return Math.abs(now - millis) < pauseMillis;
+    }
+
+    @Override
+    public void write(DataOutput out) throws IOException {
+        out.writeUTF(text);
+        out.writeLong(millis);
+        out.writeLong(pauseMillis);
+    }
+}

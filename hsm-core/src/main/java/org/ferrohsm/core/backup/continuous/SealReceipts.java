@@ -1,0 +1,65 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.backup.continuous;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+import org.ferrohsm.core.backup.place.Place;
+import org.ferrohsm.core.backup.place.PlaceException;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.seal.SealSlot;
+import org.ferrohsm.core.token.SafeSeals;
+import org.ferrohsm.crypto.primitive.Binding;
+
+/**
+ * Tells a store, through its place, that a copy of a seal has opened a backup on any machine. The store asks with one empty file, and
+ * {@code backup verify} answers with another. Their names are MACs under the root key, so the place cannot forge an answer.
+ *
+ * @param request the file with which the store asks
+ * @param receipt the file that answers it
+ */
+public record SealReceipts(SealSlot seal, String request, String receipt) {
+    private static final String FOLDER = "verified/";
+
+    public static SealReceipts of(SealSlot seal, RootKey root) {
+        return new SealReceipts(seal, name(seal, root, "request"), name(seal, root, "receipt"));
+    }
+
+    private static String name(SealSlot seal, RootKey root, String kind) {
+        byte[] mac = root.mac(
+                Binding.of("ferrohsm seal " + kind), seal.fingerprint().getBytes(StandardCharsets.US_ASCII));
+        return FOLDER + HexFormat.of().formatHex(mac, 0, 16) + "." + kind;
+    }
+
+    /** The requests and receipts that a place has. */
+    public static List<String> in(Place place) throws PlaceException {
+        return place.list(FOLDER).stream().map(Place.Item::name).toList();
+    }
+
+    /** Asks for each seal that is not verified, and notes the answers. A failure is logged, and keeps nothing from being sent. */
+    static void exchange(SenderParts parts, Place place) {
+        String work = "looking for verified seals in " + place.name();
+        try {
+            List<SealReceipts> open = parts.store()
+                    .read(tx -> SafeSeals.unverified(tx).stream()
+                            .map(seal -> of(seal, parts.keys().get().current()))
+                            .toList());
+            List<String> files = open.isEmpty() ? List.of() : in(place);
+            for (SealReceipts each : open) {
+                if (files.contains(each.receipt)) {
+                    parts.store().write(tx -> {
+                        SafeSeals.verified(tx, each.seal);
+                        return true;
+                    });
+                } else if (!files.contains(each.request)) {
+                    place.add(each.request, new byte[0]);
+                }
+            }
+            parts.failures().succeeded(work);
+        } catch (PlaceException | HsmException e) {
+            parts.failures().failed(work, e);
+        }
+    }
+}
