@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.entry.EntryCodec;
@@ -29,6 +30,7 @@ public final class BackupHistory {
             EntryKind.BACKUP.inStore("made").as(CODEC);
 
     private static final byte FORMAT = 1;
+    private static final long CLOCK_SKEW_MILLIS = 60_000;
     private static final int MOST_NAMED = 20;
     private static final int MOST_PACKED = 30_000;
     private static final int LENGTH = 1 + Integer.BYTES + 3 * Long.BYTES;
@@ -78,7 +80,7 @@ public final class BackupHistory {
 
     /** Adds the oldest backup that has the object to the record. For an object of unknown age, that is the first backup. */
     static void addOldest(StoreReader tx, UUID object, AuditEvent.Builder event) {
-        long created = Identities.created(object).orElse(0L);
+        long created = created(tx, object);
         NEWEST.get(tx)
                 .filter(newest -> newest.time >= created)
                 .map(newest -> firstSince(tx, created, newest))
@@ -88,7 +90,7 @@ public final class BackupHistory {
 
     /** The backups that have an object, oldest first. After the first twenty, the rest are only counted. */
     public static List<String> having(StoreReader tx, UUID object) {
-        long created = Identities.created(object).orElse(0L);
+        long created = created(tx, object);
         Optional<Backup> newest = NEWEST.get(tx).filter(backup -> backup.time >= created);
         if (newest.isEmpty()) {
             return List.of();
@@ -104,6 +106,16 @@ public final class BackupHistory {
                                 .filter(more -> more > 0)
                                 .map(more -> "all " + more + " later ones"))
                 .toList();
+    }
+
+    /** A wrong clock has dated an object that is newer than the log's last record. Any backup may have it, unless it is unsaved. */
+    private static long created(StoreReader tx, UUID object) {
+        long created = Identities.created(object).orElse(0L);
+        boolean isMisdated = NEWEST.get(tx).isPresent()
+                && tx.audit(tx.lastAudit().orElse(0), 1).stream()
+                        .flatMap(row -> AuditRecord.of(row).stream())
+                        .anyMatch(last -> last.wallMillis() + CLOCK_SKEW_MILLIS < created);
+        return isMisdated && UnsavedKeys.find(tx, object).isEmpty() ? 0 : created;
     }
 
     private static Backup firstSince(StoreReader tx, long time, Backup newest) {
