@@ -205,6 +205,7 @@ public record ClientServices(
                         runtime.config().seals(),
                         named,
                         runtime.events(),
+                        new AuthorityDirectory(registry, slots, clock)::revocationOf,
                         runtime.config().stagingFolder(),
                         System::nanoTime));
     }

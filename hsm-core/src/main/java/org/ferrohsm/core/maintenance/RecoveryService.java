@@ -3,8 +3,10 @@
 package org.ferrohsm.core.maintenance;
 
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -37,17 +39,19 @@ public final class RecoveryService {
     private final SealProviders seals;
     private final NamedKeys named;
     private final EventLog log;
+    private final Function<X509Certificate, Optional<String>> revocations;
     private final Path folder;
     private final LongSupplier nanos;
     private final Map<Application, RecoverySource> sources = new ConcurrentHashMap<>();
 
     /** Keeps temporary files on the volume of {@code folder}. */
     public RecoveryService(
-            LayeredStore store, SealProviders seals, NamedKeys named, EventLog log, Path folder, LongSupplier nanos) {
+            LayeredStore store, SealProviders seals, NamedKeys named, EventLog log, Function<X509Certificate, Optional<String>> revocations, Path folder, LongSupplier nanos) {
         this.store = store;
         this.seals = seals;
         this.named = named;
         this.log = log;
+        this.revocations = revocations;
         this.folder = folder;
         this.nanos = nanos;
     }
@@ -98,7 +102,7 @@ public final class RecoveryService {
             throw Fault.TOKEN_NOT_PRESENT.because(
                     "the source does not have this token, and keys come back only to their own: choose another with --token");
         }
-        return new KeyRecovery(named, session, log, new KeyBindings(store.innerKey(), named.random()), source.lost());
+        return new KeyRecovery(named, session, log, new KeyBindings(store.innerKey(), named.random()), source.lost(), revocations);
     }
 
     private <T> T with(Session session, Function<RecoverySource, T> work) {

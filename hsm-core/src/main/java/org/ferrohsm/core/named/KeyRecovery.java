@@ -3,6 +3,7 @@
 package org.ferrohsm.core.named;
 
 import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.search.EventLog;
 import org.ferrohsm.core.admin.KeySpec;
@@ -44,8 +46,12 @@ import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.entry.EntryKind;
 
-/** Lists and recovers the keys that a source has and a user's token lacks (docs/spec/recovery.md). */
-public record KeyRecovery(NamedKeys named, Session session, EventLog log, KeyBindings bindings, LostRows source) {
+/**
+ * Lists and recovers the keys that a source has and a user's token lacks (docs/spec/recovery.md).
+ *
+ * @param revocations says when and why a certificate was revoked
+ */
+public record KeyRecovery(NamedKeys named, Session session, EventLog log, KeyBindings bindings, LostRows source, Function<X509Certificate, Optional<String>> revocations) {
     private static final int PAGE = 256;
 
     /** What one request says at most. Approvers must be able to read it. */

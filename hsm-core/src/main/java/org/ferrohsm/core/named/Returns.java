@@ -116,10 +116,15 @@ final class Returns {
         HsmObject found = lost.found();
         Optional<String> takenName = ReturningNames.taken(draft, found.seenAs(attributes), kmipNames);
         HsmObject secret = insert(found, lost.version() + 1, attributes, takenName);
-        Step step = draft.add(Action.ADD, key, secret, sentence(lost, secret, takenName));
+        PartLookup parts = new PartLookup(source);
+        String revoked = parts.certificate(found)
+                .flatMap(Chains::parse)
+                .flatMap(recovery.revocations())
+                .map(when -> ", and its certificate was REVOKED " + when)
+                .orElse("");
+        Step step = draft.add(Action.ADD, key, secret, sentence(lost, secret, takenName) + revoked);
         draft.change.alsoWrite(tx -> recovery.carryOver(tx, found));
 
-        PartLookup parts = new PartLookup(source);
         parts.publicKey(found)
                 .filter(half -> draft.parts.publicKey(secret).isEmpty() && recovery.lacks(half))
                 .ifPresent(half -> step.parts.add(publicKey(half, secret)));

@@ -3,8 +3,10 @@
 package org.ferrohsm.core.revocation;
 
 import java.math.BigInteger;
+import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -69,6 +71,33 @@ public final class AuthorityDirectory {
             throw damage;
         }
         return found.stream().max(Comparator.comparing(Authority::number)).flatMap(Authority::list);
+    }
+
+    /** When and why a CA of any token has revoked a certificate, in words. A damaged token is passed over, and stops no other. */
+    public Optional<String> revocationOf(X509Certificate certificate) {
+        for (UUID token : slots.contents().values().stream().flatMap(Optional::stream).toList()) {
+            try {
+                Optional<String> found = registry.read(token, rows -> rows.all(CaRows.SUMMARY).stream()
+                        .map(row -> new CaRows(rows, AuthorityRow.decode(row).id()))
+                        .flatMap(ca -> revocationOf(certificate, ca).stream())
+                        .findFirst());
+                if (found.isPresent()) {
+                    return found;
+                }
+            } catch (HsmException e) {
+                // `doctor` reports that token.
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<String> revocationOf(X509Certificate certificate, CaRows ca) {
+        BigInteger serial = certificate.getSerialNumber();
+        return ca.issued(serial)
+                .flatMap(row -> row.isFromList() ? ca.issuer().map(ListIssuer::canonicalName) : Optional.of(row.issuer()))
+                .filter(IssuedRow.canonical(certificate.getIssuerX500Principal())::equals)
+                .flatMap(issuer -> ca.revocation(serial))
+                .map(revoked -> "at " + Instant.ofEpochMilli(revoked.time()) + " (" + revoked.reason() + ")");
     }
 
     private List<Authority> all(UUID token) {
