@@ -12,6 +12,7 @@ import org.ferrohsm.core.backup.BackupContents;
 import org.ferrohsm.core.backup.Manifest;
 import org.ferrohsm.core.backup.restore.ChainCopy;
 import org.ferrohsm.core.backup.restore.LastRecord;
+import org.ferrohsm.core.backup.restore.LaterChanges;
 import org.ferrohsm.core.backup.restore.PlaceReader;
 import org.ferrohsm.core.boot.HsmRestore;
 
@@ -60,6 +61,8 @@ final class BackupText {
         if (chosen.lastInPlace() > last.number()) {
             lines.add("The place goes on to record " + chosen.lastInPlace() + ", which was not used.");
         }
+        chosen.warnings().forEach(warning -> lines.add("WARNING: " + warning + "."));
+        chosen.later().ifPresent(later -> lines.addAll(later.lines()));
         return lines;
     }
 
@@ -75,6 +78,16 @@ final class BackupText {
         fields.put("lastRecordTime", chain.last().time().toString());
         fields.put("lastRecordInPlace", result.chosen().lastInPlace());
         fields.put("leftOut", result.chosen().leftOut());
+        fields.put("warnings", result.chosen().warnings());
+        result.chosen().later().ifPresent(later -> fields.put("later", fields(later)));
+        return fields;
+    }
+
+    static Map<String, Object> fields(LaterChanges later) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("count", later.count());
+        fields.put("changes", later.sentences());
+        fields.put("text", later.lines());
         return fields;
     }
 

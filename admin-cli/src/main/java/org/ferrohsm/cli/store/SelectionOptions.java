@@ -29,7 +29,7 @@ public final class SelectionOptions {
 
     @Option(
             names = "--last-good",
-            description = "if a file in the place is missing or damaged, use what came before it, and lose the rest")
+            description = "if a file in the place is missing, damaged or unreadable, use what came before it")
     boolean lastGood;
 
     @Option(

@@ -8,9 +8,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.core.backup.Progress;
 import org.ferrohsm.core.backup.place.Place;
+import org.ferrohsm.core.backup.restore.LaterChanges;
 import org.ferrohsm.core.backup.restore.Selection;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmRestore;
@@ -23,7 +25,7 @@ import org.ferrohsm.core.secret.SecretBytes;
 /** One restore of a backup or a place to an empty store, and what the operator must be told of it. */
 public final class StoreRestore {
     private static final String UNDONE =
-            "Newer keys are gone. Keys that were destroyed, suspended or marked as compromised work again, and so do revoked API tokens and issuer keys, removed clients, users and approvers, and earlier PINs, policies and seals.";
+            "Newer keys are missing until you recover them. Keys that were destroyed, suspended or marked as compromised work again, and so do revoked API tokens and issuer keys, removed clients, users and approvers, and earlier PINs, policies and seals.";
 
     private final HsmConfig config;
     private final String source;
@@ -42,8 +44,16 @@ public final class StoreRestore {
 
     /** Without {@code secrets}, a seal must open by itself. A place's files are first copied to {@code scratch}. */
     public void run(SecretBytes secrets, Path scratch, Progress progress) {
+        try (Ceremony ceremony = new Ceremony(config.seals(), System::nanoTime)) {
+            run(ceremony.with(secrets, ""), scratch, progress);
+        } catch (HsmException e) {
+            throw Hsm.openFailure(e);
+        }
+    }
+
+    private void run(SealKeySource seals, Path scratch, Progress progress) {
         Optional<Place> place = PlaceOptions.place(config, source);
-        HsmRestore.Restored restored = restore(place, secrets, scratch, progress);
+        HsmRestore.Restored restored = restore(place, seals, scratch, progress);
         fields.put("store", config.store());
         fields.put("oldLog", restored.oldLog().toString());
         fields.put("firstLostRecord", restored.firstLost());
@@ -53,6 +63,7 @@ public final class StoreRestore {
             lines.add("This is a trial copy. It sends nothing to webhooks, anchors or backup.to, so never put it"
                     + " into service. It has the real keys: delete it when you are done.");
         } else {
+            tellOfOthers(restored, place, seals, scratch);
             tellOfLater(restored, place);
         }
         place.ifPresent(from -> ArchiveText.addFound(from, lines, fields));
@@ -67,12 +78,10 @@ public final class StoreRestore {
         return fields;
     }
 
-    private HsmRestore.Restored restore(Optional<Place> place, SecretBytes secrets, Path scratch, Progress progress) {
+    private HsmRestore.Restored restore(Optional<Place> place, SealKeySource seals, Path scratch, Progress progress) {
         HsmRestore real = new HsmRestore(config, Hsm.actor());
         HsmRestore restore = trial ? real.asTrial() : real;
-        try (Ceremony ceremony = new Ceremony(config.seals(), System::nanoTime)) {
-            SealKeySource seals = ceremony.with(secrets, "");
-            if (place.isPresent()) {
+        if (place.isPresent()) {
                 HsmRestore.FromPlace result = restore.restore(place.get(), selection, seals, scratch, progress);
                 lines.add("Restored " + BackupText.contents(result) + ", to " + config.store() + ".");
                 lines.addAll(BackupText.end(result.chosen()));
@@ -84,15 +93,9 @@ public final class StoreRestore {
                     + ", as they were at " + BackupText.origin(restored.manifest()) + ".");
             fields.putAll(BackupText.fields(restored.manifest()));
             return restored;
-        } catch (HsmException e) {
-            throw Hsm.openFailure(e);
-        }
     }
 
     private void tellOfLater(HsmRestore.Restored restored, Optional<Place> place) {
-        place.ifPresent(from -> tellOfOthers(
-                LaterRecords.ask(config, restored.manifest().record().log(), restored.firstLost(), from.name()),
-                restored.firstLost() - 1));
         lines.add((place.isPresent() ? "Any change after the last record" : "Everything after the backup")
                 + " is undone. " + UNDONE);
         lines.add(
@@ -105,11 +108,24 @@ public final class StoreRestore {
                 + ", and a new one has begun: move its verification key " + restored.newKey() + " to the auditor.");
     }
 
-    private void tellOfOthers(List<LaterRecords> others, long last) {
-        if (others.stream().noneMatch(LaterRecords::isAnchor)) {
+    private void tellOfOthers(HsmRestore.Restored restored, Optional<Place> place, SealKeySource seals, Path scratch) {
+        AuditRecord backup = restored.manifest().record();
+        // A backup cannot contain its own record, which is no loss.
+        long last = backup.seq() == restored.firstLost() ? backup.seq() : restored.firstLost() - 1;
+        List<LaterRecords> others = LaterRecords.ask(
+                config, backup.log(), restored.firstLost(), place.map(Place::name).orElse(""), seals, scratch);
+        if (place.isPresent() && others.stream().noneMatch(LaterRecords::isAnchor)) {
             lines.add("No anchor is configured, so nothing shows whether the place has lost its last files.");
         }
-        others.forEach(other -> lines.add(sentence(other, last)));
+        Map<String, Object> inPlaces = new LinkedHashMap<>();
+        for (LaterRecords other : others) {
+            lines.add(sentence(other, last));
+            other.changes().ifPresent(later -> {
+                lines.addAll(later.lines());
+                inPlaces.put(other.name(), BackupText.fields(later));
+            });
+        }
+        fields.put("laterInOtherPlaces", inPlaces);
         others.stream()
                 .filter(LaterRecords::isAnchor)
                 .flatMapToLong(anchor -> anchor.last().stream())
@@ -124,11 +140,15 @@ public final class StoreRestore {
         }
         long known = other.last().orElse(-1);
         if (known <= last) {
-            return "The " + name + " knows no later record.";
+            boolean isSure = other.changes().map(LaterChanges::isEmpty).orElse(true);
+            return "The " + name + (isSure ? " knows no later record." : " may know later records.");
+        }
+        if (other.changes().filter(LaterChanges::isEmpty).isPresent()) {
+            return "The " + name + " knows later records, up to " + known + ", but no later change.";
         }
         return "WARNING: the " + name + " knows later records, up to " + known + ". "
                 + (other.isAnchor()
-                        ? "They may be uses of keys, which are saved once a minute, or changes that are now lost."
+                        ? "They may be uses of keys, which are saved once a minute, or changes that are now undone."
                         : "Restore from there instead, or compare it with `ferrohsm backup show`.");
     }
 }

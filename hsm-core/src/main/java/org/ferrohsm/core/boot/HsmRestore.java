@@ -92,13 +92,14 @@ public final class HsmRestore {
      */
     public FromPlace restore(Place place, Selection selection, SealKeySource seals, Path scratch, Progress progress) {
         try (ScratchFolder folder = new ScratchFolder(scratch)) {
-            PlaceReader.Chosen chosen = new PlaceReader(place, seals, folder.path(), progress).fetch(selection);
+            PlaceReader reader = new PlaceReader(place, seals, folder.path(), progress);
+            PlaceReader.Chosen chosen = reader.fetch(selection);
             try (OpenChain chain = new OpenChain(chosen.copy(), seals)) {
                 ChainSource source = new ChainSource(chosen.copy(), chain);
                 NewLog.Begun begun = newLog().begin(chain::keys, seals, source);
                 Restored restored = new Restored(
                         chosen.copy().manifest(), begun.oldLog(), begun.oldRecords(), begun.newKey(), begun.accounts());
-                return new FromPlace(restored, chosen, source.contents());
+                return new FromPlace(restored, reader.withLater(chosen, selection.until()), source.contents());
             }
         }
     }

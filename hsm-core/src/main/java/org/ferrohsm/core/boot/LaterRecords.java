@@ -3,6 +3,7 @@
 package org.ferrohsm.core.boot;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,9 +15,12 @@ import org.ferrohsm.audit.log.Checkpoints;
 import org.ferrohsm.audit.tlog.SignedNote;
 import org.ferrohsm.core.anchor.Anchors;
 import org.ferrohsm.core.backup.place.Place;
+import org.ferrohsm.core.backup.restore.LaterChanges;
 import org.ferrohsm.core.backup.restore.PlaceReader;
+import org.ferrohsm.core.backup.restore.ScratchFolder;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.seal.SealKeySource;
 import org.ferrohsm.crypto.engine.Engines;
 import org.jspecify.annotations.Nullable;
 
@@ -26,10 +30,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param last the number of the last record that it knows; empty if it has none of this log, or was not read
  * @param unread why it was not read, or empty
+ * @param changes those that a place has
  */
-public record LaterRecords(String name, boolean isAnchor, OptionalLong last, String unread) {
+public record LaterRecords(String name, boolean isAnchor, OptionalLong last, String unread, Optional<LaterChanges> changes) {
     /** Asks the configured anchors, and the places other than {@code restored}. It never fails, because the restore is done. */
-    public static List<LaterRecords> ask(HsmConfig config, UUID log, long restoredRecords, String restored) {
+    public static List<LaterRecords> ask(HsmConfig config, UUID log, long restoredRecords, String restored, SealKeySource seals, Path scratch) {
         List<LaterRecords> all = new ArrayList<>();
         for (String word : config.values().words(ConfigKey.AUDIT_ANCHORS)) {
             try {
@@ -45,8 +50,12 @@ public record LaterRecords(String name, boolean isAnchor, OptionalLong last, Str
                 Place place = BackupPlaces.of(config, word);
                 name = place.name();
                 if (!word.isEmpty() && !name.equals(restored)) {
-                    long last = PlaceReader.lastClaimed(place, log);
-                    all.add(new LaterRecords(name, false, last < 0 ? OptionalLong.empty() : OptionalLong.of(last), ""));
+                    try (ScratchFolder folder = new ScratchFolder(scratch)) {
+                        LaterChanges later = new PlaceReader(place, seals, folder.path(), (done, total) -> {})
+                                .later(log, restoredRecords);
+                        OptionalLong last = later.last() < 0 ? OptionalLong.empty() : OptionalLong.of(later.last());
+                        all.add(new LaterRecords(name, false, last, "", Optional.of(later)));
+                    }
                 }
             } catch (IOException | HsmException e) {
                 all.add(unread(name, false, e.getMessage()));
@@ -66,7 +75,7 @@ public record LaterRecords(String name, boolean isAnchor, OptionalLong last, Str
                     .mapToLong(note -> note.claimedSize(origin) - 1)
                     .filter(number -> number >= 0)
                     .max();
-            return new LaterRecords(anchor.name(), true, last, "");
+            return new LaterRecords(anchor.name(), true, last, "", Optional.empty());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return unread(anchor.name(), true, "interrupted");
@@ -76,6 +85,6 @@ public record LaterRecords(String name, boolean isAnchor, OptionalLong last, Str
     }
 
     private static LaterRecords unread(String name, boolean isAnchor, @Nullable String why) {
-        return new LaterRecords(name, isAnchor, OptionalLong.empty(), String.valueOf(why));
+        return new LaterRecords(name, isAnchor, OptionalLong.empty(), String.valueOf(why), Optional.empty());
     }
 }

@@ -14,7 +14,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,6 +27,7 @@ import org.ferrohsm.core.admin.RecoveryOperations.StoredEntry;
 import org.ferrohsm.core.admin.RecoveryOperations.StoredObject;
 import org.ferrohsm.core.backup.ChainFile;
 import org.ferrohsm.core.backup.place.Place;
+import org.ferrohsm.core.backup.restore.UnreadableFile;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.named.LostRows;
@@ -61,7 +65,7 @@ public final class RecoveryUpload {
     }
 
     /**
-     * Returns a warning for each file of a place that had to be left out.
+     * Returns a warning for each chain of a place with files that had to be left out.
      *
      * @param source a backup, a place, a store's URL, or a SQLite store's file or folder
      */
@@ -106,32 +110,45 @@ public final class RecoveryUpload {
                 .flatMap(item -> ChainFile.parse(item.name()).stream())
                 .sorted(Comparator.comparing(ChainFile::chain).thenComparingLong(ChainFile::number))
                 .toList();
-        List<String> problems = new ArrayList<>();
-        String openChain = "";
+        Map<String, List<String>> problems = new LinkedHashMap<>();
+        boolean hasRootKey = false;
         for (ChainFile file : files) {
-            if (file.number() > 0 && !file.prefix().equals(openChain)) {
-                if (file.number() == 1) {
-                    problems.add("the increments in " + file.prefix() + " need their full backup");
-                }
-                continue;
-            }
-            try (InputStream in = place.read(file.name())) {
-                send(in, file.name());
-                openChain = file.prefix();
-            } catch (HsmException e) {
-                if (!OF_ONE_FILE.contains(e.fault())) {
-                    throw e;
-                }
-                problems.add(String.valueOf(e.getMessage()));
-            }
+            // An increment needs only the root key, which an earlier chain's full backup may have too.
+            Optional<String> problem = file.number() == 0 || hasRootKey
+                    ? send(place, file.name())
+                    : Optional.of("the increments in " + file.prefix() + " need their full backup");
+            hasRootKey |= problem.isEmpty();
+            problem.ifPresent(why -> problems.computeIfAbsent(file.prefix(), chain -> new ArrayList<>())
+                    .add(why));
         }
-        if (openChain.isEmpty()) {
+        if (!hasRootKey) {
             throw Fault.DATA_INVALID.because(place.name() + " has no backup that opens"
-                    + problems.stream().limit(1).map(problem -> ": " + problem).collect(Collectors.joining()));
+                    + problems.values().stream().limit(1).map(all -> ": " + all.get(0)).collect(Collectors.joining()));
         }
-        return problems.stream()
-                .map(problem -> "Warning: a part of the place was left out: " + problem + ".")
+        return problems.values().stream()
+                .map(all -> "Warning: a part of the place was left out: " + all.get(0) + "."
+                        + (all.size() > 1 ? " Files of that chain that were left out: " + all.size() + "." : ""))
                 .toList();
+    }
+
+    /** Returns why the file was left out, if it was. */
+    private Optional<String> send(Place place, String name) throws IOException {
+        Optional<String> unreadable = Optional.empty();
+        try {
+            try (InputStream in = place.read(name)) {
+                send(in, name);
+            } catch (IOException e) {
+                unreadable = Optional.of(UnreadableFile.describe(place, name, e));
+                // Ends the file, or the token would put the parts that it has before the next one.
+                recovery.addFile(session, name, new byte[0], true, secrets);
+            }
+            return unreadable;
+        } catch (HsmException e) {
+            if (!OF_ONE_FILE.contains(e.fault())) {
+                throw e;
+            }
+            return Optional.of(unreadable.orElse(String.valueOf(e.getMessage())));
+        }
     }
 
     private static boolean isDatabase(Path file) throws IOException {

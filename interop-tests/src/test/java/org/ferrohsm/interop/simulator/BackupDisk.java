@@ -138,10 +138,10 @@ final class BackupDisk implements AutoCloseable {
                 return folder.toString();
             }
 
-            /** Without a folder, the product takes the place to be on another machine. */
+            /** Without a folder, the product takes the place to be on another machine. A copy of the place is a local folder. */
             @Override
             public Optional<Path> folder() {
-                return Optional.empty();
+                return folder.equals(volume.folder) ? Optional.empty() : real.folder();
             }
 
             @Override

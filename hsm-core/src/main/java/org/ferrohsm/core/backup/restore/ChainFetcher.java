@@ -11,7 +11,10 @@ import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.ferrohsm.core.backup.BackupFile;
 import org.ferrohsm.core.backup.BackupSource;
 import org.ferrohsm.core.backup.Increment;
@@ -19,6 +22,7 @@ import org.ferrohsm.core.backup.Manifest;
 import org.ferrohsm.core.backup.Progress;
 import org.ferrohsm.core.backup.RowSink;
 import org.ferrohsm.core.backup.place.PlaceException;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootKeys;
@@ -76,22 +80,74 @@ final class ChainFetcher {
                 write(out, buffer, count);
             }
             return digest.digest();
-        } catch (PlaceException e) {
-            throw missing(e, "the full backup " + chain.describe(0) + " is missing");
+        } catch (IOException e) {
+            throw ListedChain.isMissing(e)
+                    ? new DamagedChainException("the full backup " + chain.describe(0) + " is missing", e)
+                    : new DamagedChainException(Fault.DEVICE_ERROR, chain.noteUnreadable(0, e), e);
         }
     }
 
     /**
-     * Fetches the chain as far as {@code until} admits, or up to its first damaged increment. To be called once.
+     * Fetches the chain up to the last file that {@code until} admits, or up to its first damaged increment. To be called once.
      *
-     * @return empty if even the full backup is too late
+     * @return empty if all its files are too late
      */
     Optional<ChainCopy> fetch(Until until, SealKeySource seals) throws IOException, DamagedChainException {
         Manifest full = manifest();
-        try (BackupFile backup = BackupFile.open(source(), seals);
+        try (BackupFile backup = openBackup(seals);
                 RootKeys keys = backup.keys()) {
             ChainCopy copy = ChainCopy.of(chain.name(), folder, full, lastRecord(backup, full));
-            return until.admits(copy.last()) ? Optional.of(extend(copy, until, keys.current())) : Optional.empty();
+            return extend(copy, until, keys.current());
+        }
+    }
+
+    private BackupFile openBackup(SealKeySource seals) throws DamagedChainException {
+        try {
+            return BackupFile.open(source(), seals);
+        } catch (HsmException e) {
+            if (e.fault() != Fault.DEVICE_ERROR) {
+                throw e;
+            }
+            throw new DamagedChainException(
+                    e.fault(), "the root key of " + chain.describe(0) + " has been changed or damaged", e);
+        }
+    }
+
+    /** The last record that the chain claims to have, as far as its last files tell; -1 if they do not. */
+    long lastClaimed() throws IOException {
+        for (long number = chain.lastNumber(); number >= chain.lastNumber() - 1; number--) {
+            Optional<Increment.Header> header = chain.header(number);
+            if (header.isPresent()) {
+                return header.get().endRecord() - 1;
+            }
+        }
+        try {
+            return manifest().record().seq() - 1;
+        } catch (DamagedChainException e) {
+            return -1;
+        }
+    }
+
+    /** Hands over the authentic records from {@code first} on, and some before it. Each increment opens without the one before. */
+    void records(long first, SealKeySource seals, Consumer<AuditRow> records, Consumer<String> unread)
+            throws IOException, DamagedChainException {
+        Manifest full = manifest();
+        try (BackupFile backup = openBackup(seals);
+                RootKeys keys = backup.keys()) {
+            if (full.record().seq() > first) {
+                backup.rows(RowSink.NONE);
+                Stream.generate(backup.log()::next).takeWhile(Objects::nonNull).forEach(records);
+            }
+            long start = Math.max(1, chain.lastBeginningBy(first));
+            for (long number : chain.sizes().tailMap(start).keySet()) {
+                try {
+                    Increment.open(read(number), chain.describe(number), keys.current())
+                            .records()
+                            .forEach(records);
+                } catch (DamagedChainException | HsmException e) {
+                    unread.accept(String.valueOf(e.getMessage()));
+                }
+            }
         }
     }
 
@@ -110,8 +166,10 @@ final class ChainFetcher {
         return last == null ? new LastRecord(-1, full.madeAt()) : LastRecord.of(last, full.madeAt());
     }
 
-    private ChainCopy extend(ChainCopy full, Until until, RootKey root) throws IOException {
+    /** A file that is dated too late does not end the search, because the clock may have been ahead for a while. */
+    private Optional<ChainCopy> extend(ChainCopy full, Until until, RootKey root) throws IOException {
         ChainCopy copy = full;
+        Optional<ChainCopy> admitted = Optional.of(full).filter(first -> until.admits(first.last()));
         while (copy.increments() < chain.lastNumber() && copy.last().number() < until.record()) {
             long number = copy.increments() + 1;
             byte[] file;
@@ -120,21 +178,22 @@ final class ChainFetcher {
                 file = read(number);
                 next = open(file, copy, root);
             } catch (DamagedChainException e) {
-                return copy.endingBefore(String.valueOf(e.getMessage()));
+                return admitted.map(
+                        end -> end.increments() == number - 1 ? end.endingBefore(String.valueOf(e.getMessage())) : end);
             }
             Instant written = Instant.ofEpochMilli(next.header().millis());
             List<AuditRow> records = next.records();
             LastRecord last = records.isEmpty() ? copy.last() : LastRecord.of(records.get(records.size() - 1), written);
-            if (!until.admits(last) || (records.isEmpty() && written.isAfter(until.time()))) {
-                break;
-            }
             try (OutputStream out = create(ChainCopy.file(folder, number))) {
                 write(out, file, file.length);
             }
             previous = HostJce.sha256().digest(file);
             copy = copy.with(next, last);
+            if (until.admits(last) && !(records.isEmpty() && written.isAfter(until.time()))) {
+                admitted = Optional.of(copy);
+            }
         }
-        return copy;
+        return admitted;
     }
 
     private byte[] read(long number) throws IOException, DamagedChainException {

@@ -2,13 +2,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.restore;
 
+import org.ferrohsm.core.fault.Fault;
 import org.jspecify.annotations.Nullable;
 
-/** A file of a chain is missing, or is not the one that was written. The message names the file and the cause. */
+/** A file of a chain is missing or unreadable, or is not the one that was written. The message names the file and the cause. */
 final class DamagedChainException extends Exception {
     private static final long serialVersionUID = 1L;
 
+    private final Fault fault;
+
     DamagedChainException(String message, @Nullable Throwable cause) {
+        this(Fault.DATA_INVALID, message, cause);
+    }
+
+    DamagedChainException(Fault fault, String message, @Nullable Throwable cause) {
         super(message, cause);
+        this.fault = fault;
+    }
+
+    /** DEVICE_ERROR if the file may still be as it was written. */
+    Fault fault() {
+        return fault;
     }
 }

@@ -15,6 +15,7 @@ import org.ferrohsm.core.backup.ChainFile;
 import org.ferrohsm.core.backup.Increment;
 import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.core.backup.place.PlaceException;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 
 /**
@@ -22,8 +23,9 @@ import org.ferrohsm.core.fault.HsmException;
  *
  * @param first the name of its full backup, which may be missing
  * @param sizes the length of each file, by its number
+ * @param unreadable why files could not be read so far, by their numbers
  */
-record ListedChain(Place place, ChainFile first, NavigableMap<Long, Long> sizes) {
+record ListedChain(Place place, ChainFile first, NavigableMap<Long, Long> sizes, NavigableMap<Long, String> unreadable) {
     private static final int ENOUGH_FOR_HEADER = 1024;
 
     /** The chains whose {@code LOG/CHAIN} begins with {@code prefix}, by log, and the oldest name first. */
@@ -32,7 +34,7 @@ record ListedChain(Place place, ChainFile first, NavigableMap<Long, Long> sizes)
         for (Place.Item item : place.list(prefix)) {
             ChainFile.parse(item.name()).ifPresent(file -> {
                 if (chains.isEmpty() || !chains.get(chains.size() - 1).first.equals(file.at(0))) {
-                    chains.add(new ListedChain(place, file.at(0), new TreeMap<>()));
+                    chains.add(new ListedChain(place, file.at(0), new TreeMap<>(), new TreeMap<>()));
                 }
                 chains.get(chains.size() - 1).sizes.put(file.number(), item.size());
             });
@@ -56,6 +58,18 @@ record ListedChain(Place place, ChainFile first, NavigableMap<Long, Long> sizes)
         } catch (DateTimeParseException e) {
             return Instant.EPOCH;
         }
+    }
+
+    /** Whether all of it is dated after this time. If the clock was ahead when it began, its name is, but not each increment. */
+    boolean isAfter(Instant time) throws IOException {
+        boolean isAfter = began().isAfter(time);
+        for (long number : sizes.keySet()) {
+            isAfter = isAfter
+                    && header(number)
+                            .map(found -> Instant.ofEpochMilli(found.millis()).isAfter(time))
+                            .orElse(true);
+        }
+        return isAfter;
     }
 
     /** For people who choose between chains. */
@@ -86,16 +100,32 @@ record ListedChain(Place place, ChainFile first, NavigableMap<Long, Long> sizes)
         return place.name() + "/" + first.at(number).name();
     }
 
-    /** An increment's bytes; DATA_INVALID if they are too many. */
+    /** An increment's bytes; DATA_INVALID if they are too many, and DEVICE_ERROR if only this file cannot be read. */
     byte[] increment(long number) throws IOException {
         try (InputStream in = place.read(first.at(number).name())) {
             return Increment.bytes(in, describe(number));
+        } catch (IOException e) {
+            if (isMissing(e)) {
+                throw e;
+            }
+            throw Fault.DEVICE_ERROR.because(noteUnreadable(number, e), e);
         }
     }
 
-    /** Empty if the file is missing, or is not the increment that its name says. */
+    static boolean isMissing(IOException failure) {
+        return failure instanceof PlaceException known && known.kind() == PlaceException.Kind.NO_SUCH_FILE;
+    }
+
+    /** Remembers and returns why a file was not read. It fails if the whole place has failed. */
+    String noteUnreadable(long number, IOException failure) throws PlaceException {
+        String why = UnreadableFile.describe(place, first.at(number).name(), failure);
+        unreadable.put(number, why);
+        return why;
+    }
+
+    /** Empty if the file is missing or unreadable, or is not the increment that its name says. */
     Optional<Increment.Header> header(long number) throws IOException {
-        if (number < 1 || !sizes.containsKey(number)) {
+        if (number < 1 || !sizes.containsKey(number) || unreadable.containsKey(number)) {
             return Optional.empty();
         }
         try (InputStream in = place.read(first.at(number).name())) {
@@ -104,9 +134,9 @@ record ListedChain(Place place, ChainFile first, NavigableMap<Long, Long> sizes)
                             && first.chain().endsWith(header.backup().toString().substring(0, 8)));
         } catch (HsmException e) {
             return Optional.empty();
-        } catch (PlaceException e) {
-            if (e.kind() != PlaceException.Kind.NO_SUCH_FILE) {
-                throw e;
+        } catch (IOException e) {
+            if (!isMissing(e)) {
+                noteUnreadable(number, e);
             }
             return Optional.empty();
         }

@@ -4,6 +4,7 @@ package org.ferrohsm.core.backup.restore;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -40,8 +41,11 @@ public final class PlaceReader {
      *
      * @param leftOut what is wrong with the files that {@link Selection#lastGood} has left out
      * @param lastInPlace the last record that the place claims to have
+     * @param warnings why the place may have more, or the copy more than was asked for
+     * @param later empty until {@link #withLater} has read them
      */
-    public record Chosen(ChainCopy copy, List<String> leftOut, long lastInPlace) {}
+    public record Chosen(
+            ChainCopy copy, List<String> leftOut, long lastInPlace, List<String> warnings, Optional<LaterChanges> later) {}
 
     /** A record that another chain has. */
     private record Witness(ListedChain chain, long number, byte[] leaf) {}
@@ -72,7 +76,8 @@ public final class PlaceReader {
             List<String> leftOut = new ArrayList<>();
             ChainCopy best = furthest(chains, selection, leftOut);
             requireOneHistory(chains, best);
-            return new Chosen(best, leftOut, Math.max(best.last().number(), lastClaimed(chains)));
+            long last = Math.max(best.last().number(), lastClaimed(chains));
+            return new Chosen(best, leftOut, last, warnings(chains, best, selection.until(), leftOut), Optional.empty());
         } catch (PlaceException e) {
             Fault fault = e.kind() == PlaceException.Kind.NOT_SET_UP ? Fault.ARGUMENTS_BAD : Fault.DEVICE_ERROR;
             throw fault.because(String.valueOf(e.getMessage()), e);
@@ -81,9 +86,74 @@ public final class PlaceReader {
         }
     }
 
-    /** The last record of a log that a place's increments claim to have; -1 if it has none. */
-    public static long lastClaimed(Place place, UUID log) throws IOException {
-        return lastClaimed(ListedChain.all(place, log + "/"));
+    private List<String> warnings(List<ListedChain> chains, ChainCopy best, Until until, List<String> leftOut)
+            throws IOException {
+        List<String> warnings = new ArrayList<>();
+        List<String> unreadable = chains.stream()
+                .filter(chain -> !chain.name().equals(best.name()))
+                .flatMap(chain -> chain.unreadable().values().stream().limit(1))
+                .filter(why -> leftOut.stream().noneMatch(why::equals))
+                .toList();
+        if (!unreadable.isEmpty()) {
+            warnings.add(unreadable.get(unreadable.size() - 1) + ", so nothing shows whether its chain has other keys"
+                    + (unreadable.size() > 1 ? ". Chains with such files: " + unreadable.size() : ""));
+        }
+        UnfinishedFiles.describe(place, best.name()).ifPresent(warnings::add);
+        if (until.isTime()) {
+            firstAfter(best, until)
+                    .ifPresent(ahead -> warnings.add("record " + ahead.number() + " of " + ahead.time()
+                            + " is included, because later records are dated before " + until
+                            + ": the clock has jumped. To end before that record, use --until "
+                            + Math.max(0, ahead.number() - 1)));
+        }
+        return warnings;
+    }
+
+    private Optional<LastRecord> firstAfter(ChainCopy copy, Until until) {
+        try (OpenChain open = new OpenChain(copy, seals)) {
+            AuditSource log = open.log();
+            for (AuditRow row = log.next(); row != null; row = log.next()) {
+                LastRecord record = LastRecord.of(row, Instant.EPOCH);
+                if (!until.admits(record)) {
+                    return Optional.of(record);
+                }
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** Adds what any chain of the log has after the chosen copy. It never fails, because the restore is done. */
+    public Chosen withLater(Chosen chosen, Until until) {
+        ChainCopy copy = chosen.copy();
+        UUID log = copy.manifest().record().log();
+        LaterChanges later = new LaterChanges(place.name(), log, copy.last().number() + 1, until);
+        try {
+            for (ListedChain chain : ListedChain.all(place, log + "/")) {
+                later.add(fetcher(chain), seals);
+            }
+        } catch (IOException e) {
+            later.noteUnread(String.valueOf(e.getMessage()));
+        }
+        long last = Math.max(chosen.lastInPlace(), later.last());
+        return new Chosen(copy, chosen.leftOut(), last, chosen.warnings(), Optional.of(later));
+    }
+
+    /** What the place has from the record {@code first} on, of a log that was restored from elsewhere. */
+    public LaterChanges later(UUID log, long first) throws IOException {
+        LaterChanges later = new LaterChanges(place.name(), log, first, Until.END);
+        for (ListedChain chain : ListedChain.all(place, "")) {
+            if (!chain.first().log().equals(log)) {
+                later.noteUnread("the place also has the log " + chain.first().log()
+                        + ", from another store or from before or after a restore");
+                continue;
+            }
+            later.add(fetcher(chain), seals);
+            if (chain.lastNumber() > 0 && chain.header(chain.lastNumber()).isEmpty()) {
+                later.noteUnread("the increment " + chain.describe(chain.lastNumber()) + " is damaged or unreadable");
+            }
+            chain.unreadable().values().forEach(later::noteUnread);
+        }
+        return later;
     }
 
     private static long lastClaimed(List<ListedChain> chains) throws IOException {
@@ -158,7 +228,7 @@ public final class PlaceReader {
             }
             try {
                 Optional<ChainCopy> copy = fetcher(chain).fetch(selection.until(), seals);
-                copy.map(ChainCopy::damage).ifPresent(damage -> leaveOut(damage, copy.get(), selection, leftOut));
+                copy.map(ChainCopy::damage).ifPresent(damage -> leaveOut(damage, chain, copy.get(), selection, leftOut));
                 if (copy.isPresent()
                         && (best == null
                                 || copy.get().last().number() > best.last().number())) {
@@ -166,8 +236,11 @@ public final class PlaceReader {
                 }
             } catch (DamagedChainException e) {
                 if (!selection.lastGood()) {
-                    String other = chains.size() > 1 ? ". To restore another chain, add --last-good" : "";
-                    throw Fault.DATA_INVALID.because(e.getMessage() + other, e);
+                    String other = chains.size() > 1
+                            ? ". To restore the last chain that opens, add --last-good. Then "
+                                    + LaterChanges.recovery(place.name())
+                            : "";
+                    throw e.fault().because(e.getMessage() + other, e);
                 }
                 leftOut.add(String.valueOf(e.getMessage()));
             } catch (HsmException e) {
@@ -192,11 +265,12 @@ public final class PlaceReader {
                         sealed);
     }
 
-    private static void leaveOut(String damage, ChainCopy copy, Selection selection, List<String> leftOut) {
+    private void leaveOut(String damage, ListedChain chain, ChainCopy copy, Selection selection, List<String> leftOut) {
         if (!selection.lastGood()) {
-            throw Fault.DATA_INVALID.because(damage + ". Put the right file back, or use another place. With"
+            Fault fault = chain.unreadable().containsKey(copy.increments() + 1) ? Fault.DEVICE_ERROR : Fault.DATA_INVALID;
+            throw fault.because(damage + ". Put the right file back, or use another place. With"
                     + " --last-good, this chain is restored up to record "
-                    + copy.last().number() + " of " + copy.last().time() + ", and all that came later is lost");
+                    + copy.last().number() + " of " + copy.last().time() + ". Then " + LaterChanges.recovery(place.name()));
         }
         leftOut.add(damage);
     }
@@ -206,7 +280,7 @@ public final class PlaceReader {
     }
 
     private static boolean beginsAfter(ListedChain chain, Until until) throws IOException {
-        return chain.began().isAfter(until.time())
+        return chain.isAfter(until.time())
                 || (until.record() < Long.MAX_VALUE
                         && chain.header(1)
                                 .filter(first -> first.firstRecord() - 1 > until.record())
@@ -285,7 +359,7 @@ public final class PlaceReader {
                     .forEach(row -> found.add(new Witness(chain, reached, TreeHash.leaf(row.record()))));
             return found;
         } catch (HsmException e) {
-            // It is under another root key, or is damaged. Nothing of it is restored.
+            // It is under another root key, or is damaged or unreadable. Nothing of it is restored.
             return List.of();
         }
     }

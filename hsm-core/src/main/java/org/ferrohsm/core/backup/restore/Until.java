@@ -20,6 +20,10 @@ public record Until(long record, Instant time) {
         return last.number() <= record && !last.time().isAfter(time);
     }
 
+    boolean isTime() {
+        return !time.equals(Instant.MAX);
+    }
+
     @Override
     public String toString() {
         return record == Long.MAX_VALUE ? time.toString() : "record " + record;

@@ -79,7 +79,76 @@ class PlaceRestoreTest {
         Answer restored =
                 machine.run("backup restore {} --last-good --json", store.place).succeeded();
         assertEquals(1, restored.json().path("leftOut").size());
+        assertTrue(restored.json().path("later").toString().contains("key recover --all --from " + store.place));
         assertEquals(List.of("a", "b"), labels(machine));
+    }
+
+    @Test
+    void the_restore_of_a_file_or_of_an_earlier_state_names_each_later_change_once() {
+        makeKey(store.node, "spare");
+        long limit = makeKey(store.node, "payroll");
+        Path file = folder.resolve("monday.backup");
+        store.node.run("backup create {}", file).succeeded();
+        for (int i = 0; i < 22; i++) {
+            makeKey(store.node, "new" + i);
+        }
+        store.node.asUser("key suspend payroll").succeeded();
+        store.changeSeals("paper");
+        store.node.asUser("key destroy spare").succeeded();
+        store.close();
+
+        for (Answer answer : List.of(
+                store.newMachine().run("backup restore {}", file),
+                store.newMachine().run("backup restore {} --until {}", store.place, limit))) {
+            String said = answer.succeeded().text();
+            for (String line : List.of("payroll.* to suspended", "destroyed .?spare", "and 2 more", "recover --all")) {
+                assertEquals(1, Pattern.compile(line).matcher(said).results().count(), line + ": " + said);
+            }
+            assertFalse(said.contains("Left out") || said.contains("unlisted"), said);
+        }
+    }
+
+    @Test
+    void keys_are_recovered_from_increments_whose_full_backup_is_gone() throws IOException {
+        makeKey(store.node, "a");
+        List<Path> earlier = files(store.place);
+        store.changeSeals("paper");
+        makeKey(store.node, "b");
+        store.close();
+        for (Path file : files(store.place)) {
+            if (!earlier.contains(file) && file.toString().endsWith(".backup")) {
+                Files.delete(file);
+            }
+        }
+
+        Node machine = store.newMachine();
+        assertRefused(10, "key recover --all", machine.run("backup restore {}", store.place));
+        machine.run("backup restore {} --last-good", store.place).succeeded();
+        assertEquals(List.of("a"), labels(machine));
+        try (machine) {
+            machine.start();
+            machine.asUser("key recover --all --from {}", store.place).succeeded();
+        }
+        assertEquals(List.of("a", "b"), labels(machine));
+    }
+
+    @Test
+    void a_recovery_says_which_key_has_a_revoked_certificate() {
+        Node node = store.node;
+        node.asUser("key generate --type ec:P-256 --label root").succeeded();
+        node.asUser("cert self-sign root --ca --subject CN=Root --days 900").succeeded();
+        for (String name : List.of("stolen", "sound")) {
+            Path pem = folder.resolve(name + ".pem");
+            node.asUser("key generate --type ec:P-256 --label {}", name).succeeded();
+            node.asUser("cert sign root --for {} --name web.example --out {}", name, pem).succeeded();
+            BackedUpStore.save(node);
+            if (name.equals("stolen")) {
+                node.asUser("cert revoke root --certificate {} --reason key-compromise", pem).succeeded();
+            }
+            node.asUser("key destroy {}", name).succeeded();
+            String said = node.asUser("key recover {} --from {}", name, store.place).succeeded().text();
+            assertEquals(name.equals("stolen"), said.contains("its certificate was REVOKED"), said);
+        }
     }
 
     @Test

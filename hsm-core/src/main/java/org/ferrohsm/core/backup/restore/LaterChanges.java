@@ -1,0 +1,180 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.backup.restore;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.audit.search.LoneRecord;
+import org.ferrohsm.audit.tlog.TreeHash;
+import org.ferrohsm.core.admin.AuditEvents.Topic;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.seal.SealKeySource;
+import org.ferrohsm.core.text.Printable;
+import org.ferrohsm.core.text.ShellCommand;
+import org.ferrohsm.store.api.AuditRow;
+
+/** The changes that a place has after the end of a restored log, and that the restore has therefore undone. */
+public final class LaterChanges {
+    /** New objects have a limit of their own, so that a thousand new keys do not hide one suspension. */
+    private static final int MOST_ADDITIONS = 20;
+
+    private static final int MOST_OTHERS = 200;
+    private static final Set<AuditAction> ADDITIONS =
+            Set.of(AuditAction.KEY_GENERATE, AuditAction.OBJECT_CREATE, AuditAction.OBJECT_COPY);
+
+    private record Named(long number, String sentence) {}
+
+    private final String place;
+    private final UUID log;
+    private final long first;
+    private final Until until;
+    private final List<Named> additions = new ArrayList<>();
+    private final List<Named> others = new ArrayList<>();
+
+    /** The start of each change's hash. Chains overlap, and two histories have different records with one number. */
+    private final Set<Long> changes = new HashSet<>();
+
+    /** The records that were read, counted from {@code first}. */
+    private final BitSet read = new BitSet();
+
+    private long last = -1;
+    private long withinLimit;
+    private String unread = "";
+
+    LaterChanges(String place, UUID log, long first, Until until) {
+        this.place = place;
+        this.log = log;
+        this.first = first;
+        this.until = until;
+    }
+
+    /** Reads a chain, if it claims to have later records. */
+    void add(ChainFetcher chain, SealKeySource seals) throws IOException {
+        try {
+            long claimed = chain.lastClaimed();
+            last = Math.max(last, claimed);
+            if (claimed >= first) {
+                chain.records(first, seals, this::add, this::noteUnread);
+            }
+        } catch (DamagedChainException | HsmException | UncheckedIOException e) {
+            noteUnread(String.valueOf(e.getMessage()));
+        }
+    }
+
+    void noteUnread(String why) {
+        unread = unread.isEmpty() ? why : unread;
+    }
+
+    private void add(AuditRow row) {
+        if (row.seq() < first || row.seq() - first >= Integer.MAX_VALUE) {
+            return;
+        }
+        AuditRecord.of(row).filter(record -> record.log().equals(log)).ifPresent(record -> {
+            read.set((int) (row.seq() - first));
+            last = Math.max(last, row.seq());
+            if (isChange(record) && changes.add(ByteBuffer.wrap(TreeHash.leaf(row.record())).getLong())) {
+                name(record);
+            }
+        });
+    }
+
+    private static boolean isChange(AuditRecord record) {
+        AuditEvent event = record.event();
+        boolean isOfSession = event.stateRoot() == null
+                && (event.is(AuditAction.OBJECT_DESTROY) || ADDITIONS.stream().anyMatch(event::is));
+        return new LoneRecord(record).topic() == Topic.CHANGES
+                && event.result().equals(AuditEvent.OK)
+                && !isOfSession
+                && !event.is(AuditAction.BACKUP)
+                && !event.is(AuditAction.MODULE_DECISION);
+    }
+
+    private void name(AuditRecord record) {
+        LoneRecord lone = new LoneRecord(record);
+        Instant time = Instant.ofEpochMilli(record.wallMillis());
+        withinLimit += until.admits(new LastRecord(record.seq(), time)) ? 1 : 0;
+        boolean isAddition = lone.isUse()
+                || record.event().is(AuditAction.CERT_ISSUE)
+                || ADDITIONS.stream().anyMatch(record.event()::is);
+        List<Named> named = isAddition ? additions : others;
+        if (named.size() < (isAddition ? MOST_ADDITIONS : MOST_OTHERS)) {
+            named.add(new Named(
+                    record.seq(), "record " + record.seq() + " of " + time + ": " + Printable.line(lone.sentence())));
+        }
+    }
+
+    /** The last record of the log that the place claims to have; -1 if it has none. */
+    public long last() {
+        return last;
+    }
+
+    /** How many changes there are, including those without a sentence. */
+    public long count() {
+        return changes.size();
+    }
+
+    /** Whether all later records were read, and none is a change. */
+    public boolean isEmpty() {
+        return changes.isEmpty() && unread.isEmpty() && !hasGap();
+    }
+
+    private boolean hasGap() {
+        return first + read.nextClearBit(0) <= last;
+    }
+
+    /** The first changes, in the log's order. */
+    public List<String> sentences() {
+        return Stream.concat(additions.stream(), others.stream())
+                .sorted(Comparator.comparingLong(Named::number))
+                .map(Named::sentence)
+                .toList();
+    }
+
+    /** All that the operator must be told. */
+    public List<String> lines() {
+        if (isEmpty()) {
+            return List.of();
+        }
+        List<String> lines = new ArrayList<>();
+        if (!changes.isEmpty()) {
+            lines.add("The place " + place + " has these later changes, which are not restored:");
+            sentences().forEach(sentence -> lines.add("  " + sentence));
+        }
+        long more = count() - additions.size() - others.size();
+        if (more > 0) {
+            lines.add("  and " + more + " more. To see all, restore the whole place with --trial --json, and give its"
+                    + " oldLog to `ferrohsm audit show --changes --from " + first + " --file`.");
+        }
+        if (!until.equals(Until.END) && (withinLimit > 0 || (until.isTime() && hasGap() && !read.get(0)))) {
+            lines.add("Left out, although they are not after " + until + ": "
+                    + (withinLimit > 0 ? withinLimit + " of these changes" : "any changes from record " + first + " on")
+                    + ". A restore ends with a whole file, and no usable one ends nearer to the limit. Its chain may"
+                    + " have been deleted.");
+        }
+        if (hasGap() || !unread.isEmpty()) {
+            lines.add("Later changes may be unlisted: "
+                    + (unread.isEmpty() ? "no chain has record " + (first + read.nextClearBit(0)) : unread) + ".");
+        }
+        lines.add("After the restore, " + recovery(place) + ".");
+        return lines;
+    }
+
+    /** The advice for keys that a place has and a restore lacks. */
+    static String recovery(String place) {
+        return ShellCommand.of("ferrohsm key recover --all").option("--from", place)
+                + " brings back the later keys from all files that open";
+    }
+}
