@@ -157,6 +157,14 @@ part_reboot() {
     says 'release.*: protected' ferrohsm doctor --keys --pin env:PIN
     says 'nothing was restored' ferrohsm server init --restore $shared/backups --yes
     ferrohsm audit verify --key $shared/handover/auditor/audit-*.key --checkpoint-keys $shared/handover/auditor/checkpoint.keys
+
+    # systemd discards this key on a machine with a new id.
+    rm /var/lib/systemd/credential.secret
+    systemctl restart ferrohsm
+    says 'could not read or decrypt the credential' ferrohsm seal status
+    ferrohsm seal unseal --secret file:$shared/handover/shares/ann.txt --secret file:$shared/handover/shares/bob.txt
+    says 'aside, which systemd cannot decrypt' ferrohsm server init --safe $shared/handover/safe --yes
+    ferrohsm seal status
 }
 
 # The first machine is lost. Accounts have other numbers here, and Olga has none.

@@ -23,6 +23,7 @@ import org.ferrohsm.cli.doctor.ServiceFolderFindings;
 import org.ferrohsm.cli.doctor.StoreFiles;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.cli.server.ServerCommand;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.client.remote.NodeCheck;
 import org.ferrohsm.core.access.ServiceAccounts;
@@ -95,6 +96,11 @@ public final class Doctor extends Verb {
     }
 
     private void examine(HsmConfig config, List<Finding> findings) {
+        if (config.value(ConfigKey.MODE).equals("daemon")) {
+            new ServerCommand(Doctor::new)
+                    .failedUnit(invocation)
+                    .ifPresent(why -> findings.add(Findings.error("daemon", why, "")));
+        }
         StoreFiles files = new StoreFiles(config);
         Optional<Hsm> daemon = invocation.daemon();
         findings.add(files.configuration());

@@ -45,7 +45,7 @@ record Differences(ServerSystem system, ServerOptions options, Questions questio
         if (!changes.isEmpty()) {
             lines.add("Set in " + file() + ":\n" + String.join("\n", changes));
         }
-        missing(units, Units.DAEMON, needs.ofDaemon()).ifPresent(lines::add);
+        missing(units, Units.DAEMON, needs.ofDaemon(false)).ifPresent(lines::add);
         missing(units, Units.SERVICE, needs.ofService()).ifPresent(lines::add);
         Stream.of(Units.SOCKET, Units.SERVICE, Units.TIMER)
                 .filter(unit -> !units.isOn(unit))

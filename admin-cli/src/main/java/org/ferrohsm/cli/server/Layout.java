@@ -11,10 +11,11 @@ import java.util.Map;
 import org.ferrohsm.cli.setup.InitMarker;
 import org.ferrohsm.cli.setup.Questions;
 import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.boot.ServerMark;
 
 /** Where a server has its files, as the shipped units expect them, below a root that only tests change. */
 record Layout(Path root) {
-    static final String DAEMON_USER = "ferrohsm";
+    static final String DAEMON_USER = ServerMark.USER;
     static final String SERVICE_USER = "ferrohsm-serve";
 
     /** The units see none of these. */
@@ -31,6 +32,11 @@ record Layout(Path root) {
     /** The credential seal's secret, which systemd has encrypted for this machine. */
     Path credential() {
         return config().resolveSibling("seal.cred");
+    }
+
+    /** A link to it, which exists only if systemd could decrypt it just before the daemon started. */
+    Path checkedCredential() {
+        return root.resolve("run/ferrohsm-seal.cred");
     }
 
     Path units() {

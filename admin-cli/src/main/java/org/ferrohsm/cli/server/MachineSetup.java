@@ -48,7 +48,8 @@ record MachineSetup(ServerSystem system, InitState state, Intent intent) {
                         credential(),
                         new GitAnchorSetup(system, intent.config()).steps(intent.wanted()),
                         new PlaceSetup(system, intent.config()).steps(known, intent.store() == Intent.Store.CREATE),
-                        units.dropIn(Units.DAEMON, unitSettings().ofDaemon()),
+                        unitSettings().needsCredential() ? new Credential(system).unit() : List.<Step>of(),
+                        units.dropIn(Units.DAEMON, unitSettings().ofDaemon(true)),
                         units.dropIn(Units.SERVICE, unitSettings().ofService()),
                         configuration())
                 .flatMap(List::stream)
@@ -92,6 +93,11 @@ record MachineSetup(ServerSystem system, InitState state, Intent intent) {
         Optional<byte[]> kept = intent.wanted().credential;
         Path file = system.layout().credential();
         if (credential.exists()) {
+            if (kept.isPresent() && !credential.isReadable()) {
+                return List.of(new Step(
+                        "Set " + file + " aside, which systemd cannot decrypt, and encrypt the safe's credential in its place.",
+                        () -> credential.replace(kept.get())));
+            }
             if (kept.isPresent() && !Arrays.equals(kept.get(), credential.read())) {
                 throw Questions.wrong(
                         file

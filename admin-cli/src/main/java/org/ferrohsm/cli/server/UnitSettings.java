@@ -14,6 +14,7 @@ import org.ferrohsm.core.boot.BackupPlaces;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.seal.SealType;
+import org.ferrohsm.core.seal.provider.SealProviders;
 
 /** What a configuration needs beyond the sandboxes of the shipped units, as lines under {@code [Service]}. */
 record UnitSettings(Layout layout, HsmConfig config, Wanted wanted, String sealType, String heap) {
@@ -21,7 +22,8 @@ record UnitSettings(Layout layout, HsmConfig config, Wanted wanted, String sealT
     private static final Pattern PORT = Pattern.compile(":(\\d{1,5})/?$");
     private static final String WRITABLE = "ReadWritePaths=";
 
-    List<String> ofDaemon() {
+    /** {@code checksCredential} says whether the machine gets {@link Credential#unit}. */
+    List<String> ofDaemon(boolean checksCredential) {
         List<ConfigText> seals = wanted.configsIn(config.values().path(ConfigKey.SEAL_FOLDER));
         List<String> lines = new ArrayList<>();
         if (needsNetwork(seals)) {
@@ -33,8 +35,13 @@ record UnitSettings(Layout layout, HsmConfig config, Wanted wanted, String sealT
                 lines.add("DeviceAllow=/dev/tpm0 rw");
             }
         }
-        if (sealType.equals(SealType.CREDENTIAL.toString()) || Files.exists(layout.credential())) {
-            lines.add("LoadCredentialEncrypted=" + SealSecrets.CREDENTIAL + ":" + layout.credential());
+        if (needsCredential()) {
+            Path file = checksCredential ? layout.checkedCredential() : layout.credential();
+            lines.add("LoadCredentialEncrypted=" + SealSecrets.CREDENTIAL + ":" + file);
+            if (checksCredential) {
+                // With a default, systemd starts the daemon even if that file is missing.
+                lines.add("SetCredential=" + SealSecrets.CREDENTIAL + ":" + SealProviders.NO_CREDENTIAL);
+            }
         }
         // With the minus sign, the daemon also starts while a disk is missing.
         writtenElsewhere().stream()
@@ -63,22 +70,30 @@ record UnitSettings(Layout layout, HsmConfig config, Wanted wanted, String sealT
         return withHeap(lines);
     }
 
+    boolean needsCredential() {
+        return sealType.equals(SealType.CREDENTIAL.toString()) || Files.exists(layout.credential());
+    }
+
     boolean needsTpm() {
         return wanted.configsIn(config.values().path(ConfigKey.SEAL_FOLDER)).stream()
                 .anyMatch(seal ->
                         seal.get("type").equals("tpm") || seal.get("evidence").endsWith("tpm"));
     }
 
-    /** The text of a drop-in. Disks and servers that it names are there before the unit starts. */
+    /** The text of a drop-in. Disks and servers that it names are there before the unit starts. It repeats the
+     * settings for restarts, which a unit that was copied from an earlier release lacks. */
     static String dropIn(List<String> lines) {
+        String check = lines.stream().anyMatch(line -> line.startsWith("SetCredential=")) ? " " + Units.CREDENTIAL : "";
         return """
                 # `ferrohsm server init` derives this file from the configuration. Put lines of your own into another, with `systemctl edit`.
                 [Unit]
-                Wants=network-online.target
-                After=network-online.target remote-fs.target
+                Wants=network-online.target%s
+                After=network-online.target remote-fs.target%s
+                StartLimitIntervalSec=0
 
                 [Service]
-                """ + String.join("\n", lines) + "\n";
+                RestartSec=2
+                """.formatted(check, check) + String.join("\n", lines) + "\n";
     }
 
     /** Whether the text of a unit with its drop-ins has the effect of a line. */

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
@@ -23,6 +24,7 @@ record Units(ServerSystem system) {
     static final String SOCKET = "ferrohsm.socket";
     static final String DAEMON = "ferrohsm.service";
     static final String SERVICE = "ferrohsm-serve.service";
+    static final String CREDENTIAL = "ferrohsm-credential.service";
     static final String TIMER = "ferrohsm-maintain.timer";
 
     private static final List<String> ALL = List.of(SOCKET, DAEMON, SERVICE, "ferrohsm-maintain.service", TIMER);
@@ -116,6 +118,22 @@ record Units(ServerSystem system) {
             }
             LockSupport.parkNanos(POLL.toNanos());
         }
+    }
+
+    /** Why a unit has ended, if it has failed and is not running again. */
+    Optional<String> lastFailure(String unit) {
+        List<String> facts = system.attempt("systemctl", "show", "--property=SubState,ExecMainStatus", unit)
+                .text()
+                .lines()
+                .toList();
+        if (!facts.contains("SubState=failed") && !facts.contains("SubState=auto-restart")) {
+            return Optional.empty();
+        }
+        // systemd.exec(5), "Process exit codes".
+        return Optional.of(
+                facts.contains("ExecMainStatus=243")
+                        ? unit + " cannot start, because systemd cannot load its credential: " + Credential.REMEDY
+                        : String.valueOf(failure(unit, "has failed").getMessage()));
     }
 
     private CliException failure(String unit, String what) {

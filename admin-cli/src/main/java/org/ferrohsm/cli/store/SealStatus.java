@@ -66,6 +66,10 @@ public final class SealStatus extends Verb {
                     "there is no store yet: `ferrohsm token init` creates one with a key file, and `ferrohsm seal init` with another seal");
         }
         try (HsmHost host = HsmHost.start(config, reason -> {}, System::nanoTime)) {
+            if (host.awaitsStore()) {
+                // This command does not keep trying, so it fails with the store's own words.
+                host.reopen();
+            }
             return show(
                     host.status(),
                     host.check(),

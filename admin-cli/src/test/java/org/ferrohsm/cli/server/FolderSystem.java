@@ -35,6 +35,10 @@ final class FolderSystem implements ServerSystem, Terminal {
         private static final long serialVersionUID = 1L;
     }
 
+    /** A credential that was encrypted for another machine. */
+    static final String FOREIGN = "foreign";
+
+    String unitProperties = "SubState=running";
     final Set<String> facts = new HashSet<>(Set.of("user ferrohsm", "user olga"));
     final Deque<String> typed = new ArrayDeque<>();
     final StringWriter printed = new StringWriter();
@@ -89,7 +93,11 @@ final class FolderSystem implements ServerSystem, Terminal {
         } else if (line.matches("runuser -u \\S+ -- test -r .*")) {
             return is(command.get(2) + " reads " + last);
         } else if (line.startsWith("systemd-creds decrypt")) {
-            return new Result(0, TextFile.bytes(layout.credential()), "");
+            return Disk.has(layout.credential(), FOREIGN.getBytes(UTF_8))
+                    ? new Result(1, new byte[0], "Failed to determine local credential key")
+                    : new Result(0, TextFile.bytes(layout.credential()), "");
+        } else if (line.startsWith("systemctl show")) {
+            return says(unitProperties);
         }
         change();
         switch (command.get(0).equals("systemctl") ? command.get(1) : command.get(0)) {

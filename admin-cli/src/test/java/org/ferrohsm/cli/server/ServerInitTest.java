@@ -250,6 +250,29 @@ class ServerInitTest {
     }
 
     @Test
+    void the_safe_replaces_a_credential_that_cannot_be_decrypted_but_no_other() throws IOException {
+        init();
+        String safe = Files.move(handover.resolve("safe"), folder.resolve("safe")).toString();
+        Map<Path, String> credential = contents(layout.credential());
+
+        Files.writeString(layout.credential(), "another secret");
+        assertRefused("has another secret", () -> machine.init("--safe", safe, "--yes"));
+        Files.writeString(layout.credential(), FolderSystem.FOREIGN);
+        assertEquals(0, machine.init("--safe", safe, "--yes"));
+
+        assertEquals(credential, contents(layout.credential()));
+        assertEquals(FolderSystem.FOREIGN, Files.readString(Path.of(layout.credential() + ".unreadable")));
+    }
+
+    @Test
+    void a_unit_that_fails_for_its_credential_is_reported_with_the_remedy() {
+        Units units = new Units(machine);
+        assertEquals(Optional.empty(), units.lastFailure(Units.DAEMON));
+        machine.unitProperties = "ExecMainStatus=243\nSubState=auto-restart";
+        assertTrue(units.lastFailure(Units.DAEMON).orElseThrow().contains("server init --safe"));
+    }
+
+    @Test
     void a_lost_store_is_not_replaced_by_an_empty_one() {
         init();
         Path store = layout.load(layout.config()).storeFile().orElseThrow();

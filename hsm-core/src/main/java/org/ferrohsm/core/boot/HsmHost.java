@@ -20,9 +20,11 @@ import org.ferrohsm.core.seal.provider.Ceremony;
 import org.ferrohsm.core.seal.provider.Unsealer;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Caller;
+import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.store.api.StoreException;
 import org.jspecify.annotations.Nullable;
 
-/** A store that may still be sealed, and its runtime once one of the seals has opened. For many threads. */
+/** A store that may still be away or sealed, and its runtime once it has opened. For many threads. */
 public final class HsmHost implements AutoCloseable {
     private static final String OPENING = "opening the store";
 
@@ -40,6 +42,9 @@ public final class HsmHost implements AutoCloseable {
     /** The seals as the last attempt found them. */
     private volatile @Nullable RootEntry seals;
 
+    /** Why the last attempt failed, unless it only lacked a seal. */
+    private volatile @Nullable HsmException obstacle;
+
     private boolean closed;
 
     private HsmHost(HsmConfig config, Consumer<String> log, LongSupplier nanos) {
@@ -50,20 +55,45 @@ public final class HsmHost implements AutoCloseable {
     }
 
     /**
-     * Opens the store if one of its automatic seals works, and otherwise logs why not.
+     * Opens the store if it can be reached and one of its automatic seals works, and otherwise logs why not.
      *
-     * @throws HsmException for any other problem, and if a store with only the default seal lacks its key
+     * @throws HsmException for what waiting cannot mend, such as a wrong setting or a damaged file
      */
     public static HsmHost start(HsmConfig config, Consumer<String> log, LongSupplier nanos) {
+        return start(config, log, nanos, !ServerMark.appliesToThisAccount(config));
+    }
+
+    static HsmHost start(HsmConfig config, Consumer<String> log, LongSupplier nanos, boolean mayCreate) {
         HsmHost host = new HsmHost(config, log, nanos);
         boolean hadKey = Files.exists(config.sealKeyFile());
-        host.attempt(config.unsealer(), why -> log.accept(String.valueOf(why.getMessage())))
-                .ifPresent(host::publish);
+        try {
+            if (!mayCreate) {
+                host.requireStore();
+            }
+            host.attempt(config.unsealer(), why -> log.accept(String.valueOf(why.getMessage())))
+                    .ifPresent(host::publish);
+        } catch (HsmException e) {
+            // A file that could not be created is a wrong path, since no later attempt would create it.
+            boolean isUncreated =
+                    mayCreate && config.storeFile().filter(file -> !Files.exists(file)).isPresent();
+            if (isUncreated || !host.canPass(e)) {
+                throw e;
+            }
+            host.obstacle = e;
+            log.accept(String.valueOf(e.getMessage()));
+        }
         if (!hadKey && Files.exists(config.sealKeyFile())) {
             log.accept("created the seal key " + config.sealKeyFile()
                     + ": copy it to a safe place, because neither the store nor its backups open without it");
         }
         return host;
+    }
+
+    /** Whether a failure can end without a restart. All that a database server says can, even a refused password. */
+    private boolean canPass(HsmException failure) {
+        return Transactions.isUnreachable(failure)
+                || failure.fault() == Fault.DEVICE_MEMORY
+                || (config.isStoreRemote() && failure.getCause() instanceof StoreException);
     }
 
     /** Opens the store or fails, for a process that nobody could unseal. */
@@ -74,6 +104,21 @@ public final class HsmHost implements AutoCloseable {
     }
 
     /** What calls fail with until the store is open. */
+    public HsmException whyClosed() {
+        HsmException cause = obstacle;
+        return cause == null || runtime != null
+                ? sealed()
+                : Fault.DEVICE_ERROR.because(
+                        "the daemon cannot open its store, and keeps trying: " + cause.getMessage(),
+                        Objects.requireNonNullElse(cause.getCause(), cause));
+    }
+
+    /** Whether the store is closed for a reason that no share or passphrase would mend. */
+    public boolean awaitsStore() {
+        return runtime == null && obstacle != null;
+    }
+
+    /** What calls fail with until a seal opens. */
     public static HsmException sealed() {
         return Fault.DEVICE_ERROR.because(
                 "the daemon is sealed: see `ferrohsm seal status`, and open it with `ferrohsm seal unseal`");
@@ -83,17 +128,17 @@ public final class HsmHost implements AutoCloseable {
         return config;
     }
 
-    /** Also true for an open store whose root key was rotated elsewhere, while no seal opens here. */
+    /** Also true while it {@link #awaitsStore}, and for an open store whose root key was rotated elsewhere, while no seal opens here. */
     public boolean isSealed() {
         HsmRuntime open = runtime;
         return open == null || open.seals().isKeyMissing();
     }
 
-    /** The runtime, or the failure {@link #sealed}. */
+    /** The runtime, or the failure {@link #whyClosed}. */
     public HsmRuntime runtime() {
         HsmRuntime open = runtime;
         if (open == null) {
-            throw sealed();
+            throw whyClosed();
         }
         return open;
     }
@@ -129,17 +174,24 @@ public final class HsmHost implements AutoCloseable {
 
     public SealOperations.Status status() {
         return runtime == null
-                ? new SealOperations.Status(true, ceremony.progress(Objects.requireNonNull(seals)))
+                ? new SealOperations.Status(true, ceremony.progress(knownSeals()))
                 : runtime().seals().status();
     }
 
     /** See {@link SealOperations#check}. */
     public List<SealOperations.Check> check() {
         return runtime == null
-                ? Objects.requireNonNull(seals).slots().stream()
+                ? knownSeals().slots().stream()
                         .map(config.seals()::check)
                         .toList()
                 : runtime().seals().check();
+    }
+
+    private RootEntry knownSeals() {
+        if (obstacle != null) {
+            throw whyClosed();
+        }
+        return Objects.requireNonNull(seals);
     }
 
     /** See {@link SealOperations#unseal}. */
@@ -150,6 +202,7 @@ public final class HsmHost implements AutoCloseable {
         synchronized (ceremony) {
             try {
                 if (runtime == null) {
+                    requireStore();
                     attempt(
                                     ceremony.with(secret, caller.account()),
                                     reason -> log.accept("accepted a share from " + caller.account()))
@@ -173,26 +226,39 @@ public final class HsmHost implements AutoCloseable {
         ceremony.close();
     }
 
-    /** Tries the automatic seals again. Holds no lock meanwhile, so a server that hangs does not keep people waiting. */
+    /** Tries the store and its automatic seals again. Holds no lock meanwhile, so a server that hangs does not keep people waiting. */
     void retry() {
         if (runtime != null) {
             runtime().seals().status();
             return;
         }
         ceremony.forgetExpired();
-        attempt(config.unsealer(), why -> config.failures().failed(OPENING, why))
-                .ifPresent(opened -> {
-                    config.failures().succeeded(OPENING);
-                    publish(opened);
-                    ceremony.close();
-                });
+        try {
+            requireStore();
+            attempt(config.unsealer(), why -> config.failures().failed(OPENING, why))
+                    .ifPresent(opened -> {
+                        publish(opened);
+                        config.failures().succeeded(OPENING);
+                        ceremony.close();
+                    });
+        } catch (HsmException e) {
+            obstacle = e;
+            config.failures().failed(OPENING, e);
+        }
+    }
+
+    /** Fails if opening would create an empty store with a key file, and serve that. */
+    private void requireStore() {
+        if (new HsmSeals(config).peek().isEmpty()) {
+            throw Transactions.fault(new StoreException(
+                    StoreException.Kind.INACCESSIBLE,
+                    "the store " + config.store() + " is missing or empty: bring back its disk or database, or restore"
+                            + " it (docs/runbooks/backup.md). If it never had keys, create it with `ferrohsm seal init`",
+                    null));
+        }
     }
 
     private Optional<HsmRuntime> attempt(SealKeySource source, Consumer<HsmException> whySealed) {
-        if (seals != null && new HsmSeals(config).peek().isEmpty()) {
-            // Opening it would create an empty store with a key file, and serve that.
-            throw Fault.DEVICE_ERROR.because("the store has disappeared while the daemon was sealed: restore it");
-        }
         try {
             Surroundings surroundings = config.surroundings();
             HsmRuntime opened = RuntimeOpener.open(config, source, surroundings.clock(), surroundings::nanos);
@@ -203,6 +269,7 @@ public final class HsmHost implements AutoCloseable {
             return Optional.of(opened);
         } catch (HsmException e) {
             seals = Unsealer.stillSealed(e).orElseThrow(() -> e);
+            obstacle = null;
             whySealed.accept(e);
             return Optional.empty();
         }
@@ -213,8 +280,13 @@ public final class HsmHost implements AutoCloseable {
             opened.close();
             return;
         }
-        for (Consumer<HsmRuntime> listener : listeners) {
-            listener.accept(opened);
+        try {
+            for (Consumer<HsmRuntime> listener : listeners) {
+                listener.accept(opened);
+            }
+        } catch (RuntimeException e) {
+            opened.close();
+            throw e;
         }
         runtime = opened;
     }

@@ -14,9 +14,10 @@ import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.admin.ServiceOperations.SealState;
 import org.ferrohsm.core.seal.provider.Expiry;
 
-/** Keeps trying to open a sealed store. Afterwards it tests the seals, so that a lost one is noticed before a restart. */
+/** Keeps trying to open a store that is away or sealed. Afterwards it tests the seals, so that a lost one is noticed before a restart. */
 public final class SealMonitor implements Runnable {
     private static final String WORK = "checking the seals";
+    private static final Duration WHILE_AWAY = Duration.ofSeconds(3);
     private static final Duration WHILE_SEALED = Duration.ofSeconds(10);
     private static final Duration AFTER_FAILURE = Duration.ofMinutes(1);
     private static final Duration WHILE_HEALTHY = Duration.ofMinutes(10);
@@ -41,7 +42,7 @@ public final class SealMonitor implements Runnable {
     @Override
     public void run() {
         try {
-            Thread.sleep((host.isSealed() ? WHILE_SEALED : AFTER_FAILURE).toMillis());
+            Thread.sleep((host.isSealed() ? untilRetry() : AFTER_FAILURE).toMillis());
             while (true) {
                 Thread.sleep(poll().toMillis());
             }
@@ -56,7 +57,11 @@ public final class SealMonitor implements Runnable {
         try {
             if (host.isSealed()) {
                 host.retry();
-                return WHILE_SEALED;
+                return untilRetry();
+            }
+            if (host.runtime().config().isTrial()) {
+                // Its key services are those of the real store, so it asks them no more than it must.
+                return WHILE_HEALTHY;
             }
             report(host.check());
             reportExpiring(host.runtime().seals().states());
@@ -66,6 +71,10 @@ public final class SealMonitor implements Runnable {
             failures.failed(WORK, e);
             return AFTER_FAILURE;
         }
+    }
+
+    private Duration untilRetry() {
+        return host.awaitsStore() ? WHILE_AWAY : WHILE_SEALED;
     }
 
     private void reportExpiring(List<SealState> seals) {

@@ -13,7 +13,7 @@ import org.ferrohsm.store.entry.EntryKind;
 import org.ferrohsm.store.entry.StoreEntry;
 
 /**
- * A store that was restored for a rehearsal. It sends nothing to webhooks, anchors or places, whatever its configuration says. Its
+ * A store that was restored for a rehearsal. It sends nothing to webhooks, anchors, places or co-signers, whatever its configuration says. Its
  * mark is sealed for its own log, so that nobody can copy it into the real store and silence that.
  */
 final class TrialCopy {

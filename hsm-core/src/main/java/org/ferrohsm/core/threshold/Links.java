@@ -38,18 +38,22 @@ public final class Links implements AutoCloseable {
     private final SecureRandom random;
     private final Map<String, Link> links = new ConcurrentHashMap<>();
     private final FailureLog failures;
+    private final boolean isTrial;
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "ferrohsm-cosigner");
         thread.setDaemon(true);
         return thread;
     });
 
+    /** A trial copy asks nobody: its co-signers are the real ones, and would sign, replace or erase for it. */
     public Links(
             Supplier<Path> folder,
             Supplier<Proxies> proxies,
             Duration timeout,
             SecureRandom random,
-            FailureLog failures) {
+            FailureLog failures,
+            boolean isTrial) {
+        this.isTrial = isTrial;
         this.folder = folder;
         this.proxies = proxies;
         this.timeout = timeout;
@@ -115,7 +119,7 @@ public final class Links implements AutoCloseable {
     }
 
     private List<String> names() {
-        if (!Files.isDirectory(folder.get())) {
+        if (isTrial || !Files.isDirectory(folder.get())) {
             return List.of();
         }
         try (Stream<Path> files = Files.list(folder.get())) {
@@ -136,6 +140,11 @@ public final class Links implements AutoCloseable {
 
     /** Asks a member in another thread. An exception there becomes the member's answer, so the caller gets its id without waiting. */
     void start(Card member, Supplier<Answer> asking, Consumer<Answer> onAnswer) {
+        if (isTrial) {
+            onAnswer.accept(
+                    Answer.failure(member, Answer.Kind.UNAVAILABLE, "is not asked, because this is a trial copy"));
+            return;
+        }
         threads.execute(() -> {
             Answer answer;
             try {

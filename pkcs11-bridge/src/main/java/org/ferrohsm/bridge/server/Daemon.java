@@ -243,11 +243,12 @@ public final class Daemon {
         }
     }
 
-    /** A sealed daemon counts as started: systemd would otherwise kill it before people can unseal it. */
+    /** A daemon whose store is not open counts as started: systemd would otherwise kill it before people can unseal it. */
     private void watchSeals(HsmHost host) {
         if (host.isSealed()) {
-            announce("sealed");
-            host.whenOpen(runtime -> announce("unsealed"));
+            boolean isAway = host.awaitsStore();
+            announce(isAway ? "waiting for its store to open" : "sealed");
+            host.whenOpen(runtime -> announce(isAway ? "ready" : "unsealed"));
         }
         new SealMonitor(host, log::say).start();
     }

@@ -11,7 +11,6 @@ import org.ferrohsm.bridge.handler.Reporter;
 import org.ferrohsm.bridge.limit.Throttle;
 import org.ferrohsm.bridge.limit.User;
 import org.ferrohsm.bridge.platform.ClientStream;
-import org.ferrohsm.core.boot.HsmHost;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -133,7 +132,7 @@ final class RemoteConnection {
 
     private RemoteClient authenticate(String credential) {
         if (around.host().isSealed()) {
-            throw HsmHost.sealed();
+            throw around.host().whyClosed();
         }
         HsmRuntime runtime = around.host().runtime();
         runtime.engines().errorState().requireNone();
@@ -177,7 +176,7 @@ final class RemoteConnection {
         Consumer<Call> admission = call -> {
             if (around.host().isSealed()) {
                 reporter.unavailable();
-                throw HsmHost.sealed();
+                throw around.host().whyClosed();
             }
             hold.admit(call);
             throttle.admit(call, !frames.skipped());

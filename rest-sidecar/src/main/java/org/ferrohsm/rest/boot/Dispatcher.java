@@ -40,7 +40,7 @@ record Dispatcher(
                     ? route.handler().apply(exchange)
                     : unsaved.addTo(authenticator.authenticated(exchange, traced(route)), route);
         } catch (RuntimeException | Error e) {
-            reply = failed(exchange, InternalErrors.withId(e));
+            reply = metrics.inPlaceOf(route, e).orElseGet(() -> failed(exchange, InternalErrors.withId(e)));
         }
         metrics.answered(route, reply.status(), nanos.getAsLong() - began);
         return reply;

@@ -71,6 +71,16 @@ public final class Problem extends RuntimeException {
         return problem;
     }
 
+    /** The same problem in other words. */
+    public Problem saying(String detail) {
+        Problem other = new Problem(status, code, label, detail);
+        other.fault = fault;
+        other.reason = reason;
+        other.request = request;
+        other.page = page;
+        return other;
+    }
+
     /** Where people decide a request for approval. {@code url} is the service's own. */
     public static String page(String url, UUID request) {
         return url + "/#/requests/" + request;

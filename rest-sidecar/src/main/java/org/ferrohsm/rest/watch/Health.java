@@ -57,21 +57,23 @@ public final class Health {
             last = new CheckResult(nanos.getAsLong(), Optional.empty());
         } catch (HsmException e) {
             log.say("not ready: " + e.getMessage());
-            last = new CheckResult(
-                    nanos.getAsLong(),
-                    Optional.of(
-                            isBecauseOfSeal(e)
-                                    ? new Problem(
-                                            503, SEALED, "the daemon is sealed: open it with `ferrohsm seal unseal`")
-                                    : Problem.of(e)));
+            last = new CheckResult(nanos.getAsLong(), Optional.of(causeOf(e)));
         }
     }
 
-    private boolean isBecauseOfSeal(HsmException failure) {
+    /** Anybody can ask, so this names the kind of cause. The failure's own words can name files and servers. */
+    private Problem causeOf(HsmException failure) {
+        Problem problem = Problem.of(failure);
+        if (failure.fault() != Fault.DEVICE_ERROR) {
+            return problem;
+        }
+        String advice = ": `ferrohsm doctor` and the service's log have the reason";
         try {
-            return failure.fault() == Fault.DEVICE_ERROR && seals.status().sealed();
+            return seals.status().sealed()
+                    ? new Problem(503, SEALED, "the daemon is sealed: open it with `ferrohsm seal unseal`")
+                    : problem.saying("the daemon can read its store, but has stopped the use of keys" + advice);
         } catch (HsmException e) {
-            return false;
+            return problem.saying("the daemon cannot use its store, or has failed a self-test" + advice);
         }
     }
 

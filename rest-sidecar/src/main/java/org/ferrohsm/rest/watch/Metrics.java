@@ -43,6 +43,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Metrics for Prometheus. No label holds a client, a key, or anything else that a caller chooses. */
 public final class Metrics {
+    private static final String PATH = "/metrics";
+
     private final Counter requests =
             counter("http_requests", "HTTP requests that were answered.", "route", "method", "status");
     private final Histogram durations = histogram("http_request", "Time to answer a request.", "route");
@@ -91,7 +93,7 @@ public final class Metrics {
     }
 
     public void addTo(Router router) {
-        router.add("GET", "/metrics", this::scrape);
+        router.add("GET", PATH, this::scrape);
     }
 
     public ListenerMetrics relay() {
@@ -126,20 +128,81 @@ public final class Metrics {
         }
     }
 
+    /**
+     * The answer to a scrape whose credential the daemon cannot check, because it is not ready. It says no more than
+     * {@code /health/ready} tells anybody. Empty for any other route or failure.
+     */
+    public Optional<Reply> inPlaceOf(Router.@Nullable Route route, Throwable failure) {
+        return route != null && route.path().equals(PATH) && isStop(failure)
+                ? Optional.of(reply(List.of(readiness())))
+                : Optional.empty();
+    }
+
+    private boolean isStop(Throwable failure) {
+        return failure instanceof HsmException known
+                && (known.fault() == Fault.DEVICE_ERROR || known.fault() == Fault.DEVICE_MEMORY)
+                && health.problem().isPresent();
+    }
+
+    private GaugeSnapshot readiness() {
+        return gauge("ready", "1 if the service is ready.", health.problem().isEmpty() ? 1 : 0);
+    }
+
     private Reply scrape(Exchange call) {
-        TokenStatus status = service.status(call.credential());
-        List<MetricSnapshot> all = new ArrayList<>(List.of(
+        // This call checks the scraper's right, so its failure is never passed over.
+        List<MetricSnapshot> all = new ArrayList<>(statusGauges(service.status(call.credential())));
+        all.addAll(List.of(
                 requests.collect(),
                 durations.collect(),
                 refused.collect(),
                 limited.collect(),
+                kmipOperations.collect(),
+                unknownIds.collect(),
+                readiness(),
                 gauges(
                         "build_info",
                         "The service's version.",
                         "version",
                         List.of(Objects.toString(Metrics.class.getPackage().getImplementationVersion(), "unknown")),
                         version -> version,
-                        version -> 1),
+                        version -> 1)));
+        all.addAll(operations.collect());
+        all.addAll(relay.collect());
+        all.addAll(kmip.collect());
+        certificate.get().ifPresent(present -> all.addAll(certificateGauges(present)));
+        List<Function<String, List<? extends MetricSnapshot>>> sources = List.of(
+                this::selfCheckGauges,
+                backups::collect,
+                cosigners::collect,
+                lists::collect,
+                protection::collect,
+                findings::collect,
+                this::sealGauges);
+        for (Function<String, List<? extends MetricSnapshot>> source : sources) {
+            try {
+                all.addAll(source.apply(call.credential()));
+            } catch (HsmException e) {
+                // The gauge for readiness says why metrics are missing.
+                if (!isStop(e)) {
+                    throw e;
+                }
+            }
+        }
+        return reply(all);
+    }
+
+    private List<GaugeSnapshot> selfCheckGauges(String credential) {
+        return List.of(gauges(
+                "self_check_ok",
+                "1 if this part of the last self-check passed.",
+                "check",
+                service.selfCheck(credential, false).checks(),
+                CheckResult::name,
+                check -> check.problem().isEmpty() ? 1 : 0));
+    }
+
+    private List<GaugeSnapshot> statusGauges(TokenStatus status) {
+        return List.of(
                 gauges(
                         "issuer_key_age_seconds",
                         "How long an issuer's key has been active.",
@@ -154,18 +217,10 @@ public final class Metrics {
                         status.log().anchors(),
                         AnchorState::name,
                         anchor -> anchor.up() ? 1 : 0),
-                gauges(
-                        "self_check_ok",
-                        "1 if this part of the last self-check passed.",
-                        "check",
-                        service.selfCheck(call.credential(), false).checks(),
-                        CheckResult::name,
-                        check -> check.problem().isEmpty() ? 1 : 0),
                 gauge(
                         "audit_checkpoint_lag_seconds",
                         "The age of the oldest record that no checkpoint covers.",
                         status.log().uncoveredSince().map(this::age).orElse(0L)),
-                gauge("ready", "1 if the service is ready.", health.problem().isEmpty() ? 1 : 0),
                 gauge(
                         "audit_records",
                         "Records that the audit log has had.",
@@ -174,19 +229,10 @@ public final class Metrics {
                 gauge(
                         "request_oldest_seconds",
                         "How long the oldest of them has waited.",
-                        status.oldestPending().map(this::age).orElse(0L))));
-        all.addAll(operations.collect());
-        all.addAll(relay.collect());
-        all.addAll(kmip.collect());
-        all.add(kmipOperations.collect());
-        all.add(unknownIds.collect());
-        all.addAll(backups.collect(call.credential()));
-        all.addAll(cosigners.collect(call.credential()));
-        all.addAll(lists.collect(call.credential()));
-        all.addAll(protection.collect(call.credential()));
-        all.addAll(findings.collect(call.credential()));
-        certificate.get().ifPresent(present -> all.addAll(certificateGauges(present)));
-        all.addAll(sealGauges(call));
+                        status.oldestPending().map(this::age).orElse(0L)));
+    }
+
+    private static Reply reply(List<MetricSnapshot> all) {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         try {
             PrometheusTextFormatWriter.create().write(text, new MetricSnapshots(all));
@@ -208,10 +254,10 @@ public final class Metrics {
                         TimeUnit.MILLISECONDS.toSeconds(first.notAfter() - first.notBefore())));
     }
 
-    private List<GaugeSnapshot> sealGauges(Exchange call) {
+    private List<GaugeSnapshot> sealGauges(String credential) {
         List<SealState> seals;
         try {
-            seals = service.sealStates(call.credential());
+            seals = service.sealStates(credential);
         } catch (HsmException e) {
             if (e.fault() != Fault.FUNCTION_NOT_SUPPORTED) {
                 throw e;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.admin.local;
 
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -39,6 +40,7 @@ import org.ferrohsm.core.admin.ServiceOperations.SealState;
 import org.ferrohsm.core.admin.ServiceOperations.TokenStatus;
 import org.ferrohsm.core.admin.ServiceOperations.TraceRecord;
 import org.ferrohsm.core.admin.ServiceOperations.VoteComment;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.findings.SpaceFindings;
 import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.change.RequestFile;
@@ -55,6 +57,12 @@ record LocalService(LocalAdministration hsm) implements OlderOperations.Service 
             hsm.runtime().anchoring().requireRunning(tx);
             return tx.lastAudit();
         });
+        // Every client begins with the list of tokens, which is compared with the log.
+        hsm.runtime().slots().slotIds(true);
+        if (hsm.runtime().config().storeFile().filter(Files::notExists).isPresent()) {
+            // The open file can still be read, but no use can be recorded.
+            throw Fault.DEVICE_ERROR.because("the store's file is gone: put it back, and restart the daemon");
+        }
         SpaceFindings.requireRoom(hsm.runtime());
         hsm.services().logins().endOld();
         EngineChecks.signAndVerify(hsm.runtime().engines(), WebSignature.ES256);

@@ -10,7 +10,7 @@ import org.ferrohsm.core.findings.FindingList;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Caller;
 
-/** The few operations that a sealed daemon answers. All others, including any added later, say that it is sealed. */
+/** The few operations that a sealed daemon answers. All others, including any added later, say why its store is not open. */
 public record SealedAdministration(HsmHost host, Caller caller) {
     public Administration operations() {
         return Proxies.of((proxy, method, arguments) -> answer(method, arguments));
@@ -25,9 +25,13 @@ public record SealedAdministration(HsmHost host, Caller caller) {
                 caller.requireOfficer("check the seals");
                 yield host.check();
             }
-            case "FindingOperations.examine" ->
-                FindingList.ofSealedStore(caller.isOfficer() ? host.check() : List.of(), HsmHost.sealed());
-            default -> throw HsmHost.sealed();
+            case "FindingOperations.examine" -> {
+                if (host.awaitsStore()) {
+                    throw host.whyClosed();
+                }
+                yield FindingList.ofSealedStore(caller.isOfficer() ? host.check() : List.of(), HsmHost.sealed());
+            }
+            default -> throw host.whyClosed();
         };
     }
 }

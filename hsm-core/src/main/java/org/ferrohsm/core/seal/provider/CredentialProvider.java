@@ -54,6 +54,12 @@ final class CredentialProvider implements SealProvider {
 
     private SecretBytes wrappingKey(String context) {
         try (SecretBytes credential = SecretBytes.adopt(SmallText.bytes(file))) {
+            if (credential.matches(
+                    SecretBytes.adopt(SealProviders.NO_CREDENTIAL.getBytes(StandardCharsets.US_ASCII)))) {
+                throw Fault.DEVICE_ERROR.because("systemd could not read or decrypt the credential when the daemon"
+                        + " started, as after a new machine id or TPM (see `journalctl -u ferrohsm-credential`):"
+                        + " run `ferrohsm server init --safe FOLDER`");
+            }
             if (credential.length() < SealKey.LENGTH) {
                 throw Fault.ARGUMENTS_BAD.because("the credential " + file + " must have at least 32 random bytes");
             }

@@ -37,6 +37,9 @@ import org.ferrohsm.crypto.engine.Engines;
 
 /** Finds the provider of a seal in this machine's configuration. For many threads. */
 public final class SealProviders {
+    /** What a unit gives the daemon in place of a credential that systemd cannot load. It is too short to be one. */
+    public static final String NO_CREDENTIAL = "unavailable";
+
     private static final int SHORTEST_PASSPHRASE = 12;
 
     private final SealSettings settings;

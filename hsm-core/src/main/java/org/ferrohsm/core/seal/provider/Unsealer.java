@@ -46,7 +46,11 @@ public final class Unsealer implements SealKeySource {
     public RootKey open(RootEntry entry, String location) {
         requireAllowed(entry, location);
         if (manual == null && entry.hasOnlyDefaultSeal()) {
-            return SealKeySource.super.open(entry, location);
+            try {
+                return SealKeySource.super.open(entry, location);
+            } catch (HsmException e) {
+                throw e.fault() == Fault.GENERAL_ERROR ? sealed(entry, String.valueOf(e.getMessage())) : e;
+            }
         }
         RootKey root = manual == null
                 ? openAutomatically(entry, location)
