@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.audit.log;
 
+import org.ferrohsm.audit.tlog.Checkpoint;
+import org.ferrohsm.audit.tlog.NoteException;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -42,11 +45,10 @@ final class AnchorCheck {
     /** Returns the size of the largest genuine checkpoint that matches the log, 0 if there is none. */
     long requireMatch(List<SignedNote> notes) throws AnchorException {
         AnchoredTree.Comparison comparison = tree.compare(notes);
-        Contradiction found = comparison.contradiction().orElse(null);
+        Contradiction found = unexplained(comparison.contradictions(), true).orElse(null);
         if (found == null) {
             return comparison.matched();
         }
-        tree.log().stop(found.sentence(anchor));
         try {
             tree.store().write(tx -> {
                 contradictionEntry.put(tx, found.note());
@@ -55,49 +57,39 @@ final class AnchorCheck {
         } catch (StoreException e) {
             // The other processes learn it from the anchor.
         }
-        throw new AnchorException(found.sentence(anchor), null);
-    }
+        throw new AnchorException(found.sentence(anchor) + ". " + Hold.WAY_OUT, null); }
+
+/** The last of these, unless they all belong to a known history. The use of keys has then been stopped. */
+private Optional<Contradiction> unexplained(List<Contradiction> found, boolean canBeVerified) {
+ List<LogPoint> points = found.stream().map(Contradiction::point).toList();
+ return found.stream().reduce((earlier, later) -> later).filter(last -> !tree.log().observer.explains(points, last.sentence(anchor), canBeVerified));
+}
 
     /** Stops this process too if another has saved a contradiction. */
     void followOthers() {
         Optional<SignedNote> saved = tree.store().read(contradictionEntry::get);
         if (saved.isPresent() && !saved.get().format().equals(savedAndCompared)) {
-            tree.compare(List.of(saved.get()))
-                    .contradiction()
-                    .ifPresent(found -> tree.log().stop(found.sentence(anchor)));
+            unexplained(tree.compare(List.of(saved.get())).contradictions(), true);
             savedAndCompared = saved.get().format();
         }
     }
 
-    /**
-     * Refuses a store that the saved contradiction or the newest of {@code recent} contradicts.
-     *
-     * @throws HsmException DEVICE_ERROR
-     */
-    void requireNewest(List<SignedNote> recent) {
-        String origin = tree.origin();
-        long present = tree.size();
-        long newest = recent.stream()
-                .mapToLong(note -> note.claimedSize(origin))
-                .filter(size -> size <= present)
-                .max()
-                .orElse(0);
-        List<SignedNote> notes = Stream.concat(
-                        recent.stream().filter(note -> note.claimedSize(origin) >= newest),
-                        tree.store().read(contradictionEntry::get).stream())
-                .toList();
-        Optional<Contradiction> found = tree.compare(notes).contradiction();
-        if (found.isEmpty() && !recent.isEmpty() && tree.keys().isEmpty()) {
-            // A store gets its keys with its first anchor, so this is a copy from before that.
-            found = recent.stream()
-                    .map(note -> new Contradiction(note, note.claimedSize(origin), present))
-                    .filter(ahead -> ahead.size() > present)
-                    .findFirst();
-        }
-        if (found.isPresent()) {
-            throw Fault.DEVICE_ERROR.because(found.get().sentence(anchor));
-        }
-    }
+    /** Stops the use of keys if the saved contradiction or the newest of {@code recent} contradicts the log. */
+void compareNewest(List<SignedNote> recent) {
+ String origin = tree.origin(); long present = tree.size();
+ // After a fork, the last checkpoint need not be the largest.
+ long newest = recent.stream().mapToLong(note -> note.claimedSize(origin)).filter(size -> size <= present).reduce(0, (earlier, later) -> later);
+ List<SignedNote> notes = Stream.concat( recent.stream().filter(note -> note.claimedSize(origin) >= newest), tree.store().read(contradictionEntry::get).stream()) .toList();
+ unexplained(tree.compare(notes).contradictions(), true);
+ if (!recent.isEmpty() && tree.keys().isEmpty()) {
+  // A store gets its keys with its first anchor, so this is a copy from before that.
+  unexplained(recent.stream().filter(note -> note.claimedSize(origin) > present).flatMap(note -> claimed(note, present).stream()).toList(), false);
+ }
+}
+
+private static Optional<Contradiction> claimed(SignedNote note, long present) {
+ try { return Optional.of(new Contradiction(note, Checkpoint.parse(note.text()), present)); } catch (NoteException e) { return Optional.empty(); }
+}
 
     /** Empty if there has been none, or its entry is not genuine. */
     Optional<Compared> compared(StoreReader tx) {

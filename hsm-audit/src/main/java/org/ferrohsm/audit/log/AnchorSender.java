@@ -113,8 +113,8 @@ public final class AnchorSender {
         return check.compared(tx).map(AnchorCheck.Compared::time);
     }
 
-    /** See {@link Anchoring#requireNewest}. */
-    void requireNewest() {
+    /** See {@link Anchoring#compareNewest}. */
+    void compareNewest() {
         String origin = tree.origin();
         List<SignedNote> recent;
         try {
@@ -126,7 +126,7 @@ public final class AnchorSender {
             }
             recent = List.of();
         }
-        check.requireNewest(recent);
+        check.compareNewest(recent);
     }
 
     /** Starts a round after the current one. It ends in bounded time, with the problem if there was one. */
@@ -397,7 +397,7 @@ public final class AnchorSender {
     /** Delivers a checkpoint with the tree {@code kept}. It takes the place of those in the spool up to {@code number}. */
     private void send(SignedNote note, Checkpoint checkpoint, Frontier kept, long number, AnchorSpool.State spooled)
             throws AnchorException {
-        calls.call(SEND_LIMIT, () -> {
+        tree.log().observer.beforeAnchoring(checkpoint.size()); calls.call(SEND_LIMIT, () -> {
             anchor.keep(new AnchoredTree.Delivery(tree, note, checkpoint, spooled.kept(), check::requireMatch));
             return true;
         });

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.audit.log;
 
+import java.util.ArrayList;
+
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
@@ -55,16 +57,16 @@ record AnchoredTree(TokenStore store, AuditLog log, AuditSettings settings, Engi
      *
      * @param matched the size of the largest genuine checkpoint that matches; 0 if there is none
      */
-    record Comparison(long matched, Optional<Contradiction> contradiction) {}
+    record Comparison(long matched, List<Contradiction> contradictions) {}
 
     /** The notes must have been read before this call, or the log could seem to be behind them. */
     Comparison compare(List<SignedNote> notes) {
         if (notes.isEmpty()) {
-            return new Comparison(0, Optional.empty());
+            return new Comparison(0, List.of());
         }
         List<NoteKey> keys = keys();
         LogRoots roots = LogRoots.read(store, log, settings);
-        long matched = 0;
+        long matched = 0; List<Contradiction> contradictions = new ArrayList<>();
         for (SignedNote note : notes) {
             Optional<Checkpoint> whole =
                     verified(note, keys).filter(any -> note.signatures().size() >= keys.size());
@@ -79,13 +81,11 @@ record AnchoredTree(TokenStore store, AuditLog log, AuditSettings settings, Engi
             }
             Optional<Boolean> matches = roots.at(checkpoint.size()).map(root -> Arrays.equals(root, checkpoint.root()));
             if (checkpoint.size() > roots.size() || !matches.orElse(true)) {
-                return new Comparison(0, Optional.of(new Contradiction(note, checkpoint.size(), roots.size())));
-            }
-            if (matches.isPresent() && whole.isPresent()) {
+                contradictions.add(new Contradiction(note, checkpoint, roots.size())); } else if (matches.isPresent() && whole.isPresent()) {
                 matched = Math.max(matched, checkpoint.size());
             }
         }
-        return new Comparison(matched, Optional.empty());
+        return new Comparison(matched, contradictions);
     }
 
     /** Whether the log has had keys for checkpoints. Only a young log has not, so there is little to read. */

@@ -156,14 +156,10 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
         }
     }
 
-    /**
-     * Refuses a store that an anchor is known to contradict. No server is asked.
-     *
-     * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR
-     */
-    public void requireNewest() {
-        senders.forEach(AnchorSender::requireNewest);
-    }
+    /** Stops the use of keys if an anchor is known to contradict the log. No server is asked. */
+public void compareNewest() { senders.forEach(AnchorSender::compareNewest); }
+
+public LogHistory history() { return new LogHistory(tree); }
 
     /** With new keys, no checkpoint that an anchor has would be genuine any more, and so none could contradict the log. */
     @Override
@@ -171,7 +167,7 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
         if (!senders.isEmpty() && tree.hasHadKeys() && tree.keys().isEmpty()) {
             throw Fault.DEVICE_ERROR.because(
                     "the keys that sign the audit log's checkpoints have been removed from the store, so its anchors cannot be compared. "
-                            + LogGuard.WAY_OUT);
+                            + "Destroyed keys and spent approvals may be back: follow docs/runbooks/damaged-store.md");
         }
     }
 
@@ -305,8 +301,9 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
     /** Gives healthy anchors a moment for the last checkpoint. Whatever is left stays in the spools. */
     @Override
     public void close() {
-        try {
-            CompletableFuture.allOf(senders.stream()
+        try { if (isPending()) {
+// The wait for the places must not use up the anchors' time.
+tree.log().observer.beforeAnchoring(tree.size()); } CompletableFuture.allOf(senders.stream()
                             .filter(sender -> sender.isPending() && sender.isHealthy())
                             .map(AnchorSender::startLast)
                             .toArray(CompletableFuture<?>[]::new))

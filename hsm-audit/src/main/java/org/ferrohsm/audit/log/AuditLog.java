@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.audit.log;
 
+import java.util.Optional;
+import org.ferrohsm.audit.record.AuditRecord;
+
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -44,7 +47,7 @@ public final class AuditLog implements AutoCloseable {
     private final long epochLength;
     private final LogRun run;
     private final Refusals refusals;
-    private final LogGuard guard;
+    final LogGuard guard; final LongestHead longest;
     private final CommitQueue queue = new CommitQueue(this::commit);
     private final Function<StoreReader, AuditHead> readHead = this::head;
 
@@ -56,13 +59,16 @@ public final class AuditLog implements AutoCloseable {
 
     private volatile Consumer<AuditEvent> recordListener = event -> {};
 
+volatile LogHistory.Observer observer;
+
     /** The end of the chain as last seen; right only while the store's head equals it. */
     private @Nullable ChainState cached;
 
     private boolean closed;
 
     private AuditLog(TokenStore store, AuditSettings settings, long epochLength, LongestHead longest) {
-        this.guard = new LogGuard(store, longest);
+        this.guard = new LogGuard(store, longest); this.longest = longest;
+this.observer = (checkpoints, sentence, canBeVerified) -> { guard.impose(Hold.ofAll(sentence)); return false; };
         this.store = store;
         this.settings = settings;
         this.epochLength = epochLength;
@@ -124,7 +130,9 @@ public final class AuditLog implements AutoCloseable {
      *
      * @return the first one's number
      */
-    public long append(StoreWriter tx, List<AuditEvent> events) {
+    public long append(StoreWriter tx, List<AuditEvent> events) { hold().admit(events); return appendAdmitted(tx, events); }
+
+private long appendAdmitted(StoreWriter tx, List<AuditEvent> events) {
         synchronized (lock) {
             boolean done = false;
             try {
@@ -158,7 +166,8 @@ public final class AuditLog implements AutoCloseable {
      * @return the first one's number
      */
     public long append(List<AuditEvent> events) {
-        return queue.append(events);
+        // This comes before the queue, where a refusal would fail the records of other threads too.
+hold().admit(events); return queue.append(events);
     }
 
     public Refusals refusals() {
@@ -199,20 +208,37 @@ public final class AuditLog implements AutoCloseable {
         guard.onStop(listener);
     }
 
-    /** From now on nothing new is begun, because an anchor contradicts the log. */
-    void stop(String reason) {
-        guard.contradicted(reason);
-    }
+    /** What waits because the store has another history. */
+public Hold hold() { return guard.hold(); }
+
+/** The longest head that this process has seen, if the store has an earlier or another history of the same log. */
+Optional<AuditHead> lostHead(StoreReader tx) {
+    AuditHead head = storedHead(tx);
+    return Optional.ofNullable(longest.accept(tx, head))
+        .filter(lost -> lost.log().equals(head.log()))
+        .filter(lost -> head.count() <= lost.count() || LongestHead.hasAnother(tx, LogPoint.of(lost)));
+}
+
+/** See {@link LogHistory#goBack}. */
+Optional<LogHistory.Loss> goBack(StoreWriter tx) {
+    return lostHead(tx).map(lost -> {
+        LogHistory.Loss loss = longest.recent.lossOf(tx, LogPoint.of(lost));
+        guard.impose(Hold.ofAll(LogHistory.wentBack(lost.count())));
+        longest.goBack(storedHead(tx), loss.shared());
+        synchronized (lock) { run.doubtStart(); }
+        return loss;
+    });
+}
 
     /** Fails if the log takes no records, or an anchor contradicts it. */
     void requireRunning(StoreReader tx) {
-        guard.requireUncontradicted();
+        hold().requireRunning();
         requireAppendable(tx);
     }
 
     /** The same for a use that writes no record. It rarely has to read. */
     void requireRunning() {
-        guard.requireUncontradicted();
+        hold().requireRunning();
         try {
             guard.ifChanged(readHead);
         } catch (StoreException e) {
@@ -242,13 +268,9 @@ public final class AuditLog implements AutoCloseable {
 
     /** The log's end, which is authentic and extends the longest that this process has seen. */
     AuditHead head(StoreReader tx) {
-        AuditHead head;
-        synchronized (lock) {
-            head = current(tx).head();
-        }
-        guard.requireExtended(tx, head);
-        return head;
-    }
+        AuditHead head = storedHead(tx); guard.requireExtended(tx, head); return head; }
+
+private AuditHead storedHead(StoreReader tx) { synchronized (lock) { return current(tx).head(); } }
 
     LogSummary savedSummary(StoreReader tx) {
         return LogSummary.load(tx, settings.sealer(head(tx).log()));
@@ -266,7 +288,7 @@ public final class AuditLog implements AutoCloseable {
         try {
             firsts = store.write(tx -> {
                 List<Long> numbers = new ArrayList<>(batches.size());
-                long next = append(tx, batches.stream().flatMap(List::stream).toList());
+                long next = appendAdmitted(tx, batches.stream().flatMap(List::stream).toList());
                 for (List<AuditEvent> batch : batches) {
                     numbers.add(next);
                     next += batch.size();
@@ -285,8 +307,8 @@ public final class AuditLog implements AutoCloseable {
     private long appendLocked(StoreWriter tx, List<AuditEvent> events) {
         ChainState state = current(tx);
         guard.requireExtended(tx, state.head());
-        if (events.stream().anyMatch(NewWork::includes)) {
-            guard.requireUncontradicted();
+        // An anchor that contradicts the log takes no checkpoints, so the way out of that must not wait for it.
+if (events.stream().anyMatch(NewWork::includes) && !hold().stopsAll()) {
             admission.check(tx);
         }
         long epoch = state.key().epoch();
@@ -305,8 +327,7 @@ public final class AuditLog implements AutoCloseable {
     }
 
     private ChainState add(StoreWriter tx, ChainState state, AuditEvent event) {
-        byte[] record = run.record(state, event).encode();
-        byte[] leaf = TreeHash.leaf(record);
+        AuditRecord next = run.record(state, event); byte[] record = next.encode(); byte[] leaf = TreeHash.leaf(record); longest.recent.add(next, leaf);
         try {
             tx.appendAudit(new AuditRow(state.count(), record, state.key().mac(leaf)));
         } catch (StoreConflictException e) {

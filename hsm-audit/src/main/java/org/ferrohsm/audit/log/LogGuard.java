@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Stops a process whose log has gone back, or is contradicted by an anchor, and reports why. */
 final class LogGuard {
-    static final String WAY_OUT = "Destroyed keys and spent approvals may be back: follow docs/runbooks/older-store.md";
+    
 
     private final TokenStore store;
     private final LongestHead longest;
     private final AtomicReference<@Nullable String> reported = new AtomicReference<>();
     private volatile Consumer<String> listener = reason -> {};
-    private volatile @Nullable String contradiction;
+    private volatile Hold hold = Hold.NONE;
 
     /** The store's revision and the size of the longest head when the log was last found in order. */
     private record Confirmed(long revision, long size) {
@@ -46,11 +46,8 @@ final class LogGuard {
     void requireExtended(StoreReader tx, AuditHead head) {
         AuditHead lost = longest.accept(tx, head);
         if (lost != null) {
-            throw refuseStore("the audit log no longer continues the " + lost.count()
-                    + " records that this process has seen: an older copy of the store has been put back, or the log is damaged. "
-                    + WAY_OUT);
-        }
-    }
+            throw refuseStore(LogHistory.wentBack(lost.count()) + ", or the log is damaged. If this lasts, follow docs/runbooks/history.md"); } }
+
 
     /** Its cause tells callers that the whole store has failed, so that they do not skip one token or object as damaged. */
     HsmException refuseStore(String reason) {
@@ -69,19 +66,12 @@ final class LogGuard {
         return failure;
     }
 
-    void contradicted(String reason) {
-        if (contradiction == null) {
-            contradiction = reason;
-            report(reason);
-        }
-    }
+    void impose(Hold next) {
+ hold = next;
+ if (next.isNone()) { reported.set(null); } else { report(String.valueOf(next.refusal().getMessage())); }
+}
 
-    void requireUncontradicted() {
-        String reason = contradiction;
-        if (reason != null) {
-            throw Fault.DEVICE_ERROR.because(reason);
-        }
-    }
+Hold hold() { return hold; }
 
     /**
      * Runs {@code check} if, since it last passed, this process has seen new records and the store has changed. Only then can something that

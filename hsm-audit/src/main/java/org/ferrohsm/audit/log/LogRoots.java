@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.audit.log;
 
+import org.ferrohsm.audit.record.AuditRecord;
+
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -62,4 +64,9 @@ record LogRoots(TokenStore store, long size, long first, Frontier saved, Optiona
             return Optional.empty();
         }
     }
+
+/** A record; empty if it is archived or damaged. */
+Optional<AuditRecord> record(long seq) {
+ try { return whole.flatMap(tree -> StoredTree.record(store, seq, tree)); } catch (HsmException | IllegalArgumentException e) { return Optional.empty(); }
+}
 }

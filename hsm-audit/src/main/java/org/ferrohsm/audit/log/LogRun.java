@@ -45,7 +45,10 @@ final class LogRun {
         startConfirmed = true;
     }
 
-    /** Adds LOG_START and CLOCK_SET where they are due, and returns the chain's new end. */
+    /** To be called when the store has lost records, among which this run's start may be. */
+void doubtStart() { startConfirmed = false; }
+
+/** Adds LOG_START and CLOCK_SET where they are due, and returns the chain's new end. */
     ChainState addOwnRecords(StoreReader tx, ChainState end, BiFunction<ChainState, AuditEvent, ChainState> add) {
         ChainState state = end;
         if (!startIsWritten(tx, state)) {

@@ -18,7 +18,7 @@ final class NewWork {
                     AuditAction.CHECKPOINT_KEY,
                     AuditAction.TALLY,
                     AuditAction.ENTRY_STATE,
-                    AuditAction.ANCHOR_BACK)
+                    AuditAction.LOG_FORK, AuditAction.ANCHOR_BACK)
             .map(AuditAction::name)
             .collect(Collectors.toUnmodifiableSet());
 

@@ -73,7 +73,10 @@ public final class UsageLeases {
 
     /** The same for a key with a label or tags, which are asked for only if a record is written. */
     public Lease acquire(LeaseKey key, Supplier<KeyDetails> details) {
-        if (eachUse || terms.recordsEachUse() || TracedCall.current().isPresent()) {
+        if (!log.hold().isNone()) {
+// The lease may be older than the hold.
+log.hold().admit(List.of(CountedLease.opening(key, KeyDetails.NONE, terms))); }
+if (eachUse || terms.recordsEachUse() || TracedCall.current().isPresent()) {
             return new RecordedUse(log, key, details.get());
         }
         CountedLease lease = open.get(key);
@@ -102,7 +105,9 @@ public final class UsageLeases {
         renew(key, details, true);
     }
 
-    long today() {
+    LongestHead longestHead() { return log.longest; }
+
+long today() {
         return Tally.day(log.clock().millis());
     }
 
@@ -233,7 +238,7 @@ public final class UsageLeases {
     /** Records the end of leases and, if there is one, the opening of the next; returns the last record's number. */
     private long append(List<CountedLease> ended, @Nullable AuditEvent opening) {
         List<AuditEvent> events = new ArrayList<>(ended.size() + 1);
-        ended.forEach(lease -> events.add(lease.closing()));
+        ended.stream().filter(lease -> !lease.isLost()).forEach(lease -> events.add(lease.closing()));
         if (opening != null) {
             events.add(opening);
         }

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup;
 
+import java.io.InputStream;
+
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.BufferedInputStream;
@@ -143,7 +145,12 @@ public final class BackupFile implements AutoCloseable {
         }
     }
 
-    private static SecretBytes key(RootKey root, UUID id) {
+    /** Reads only the sealed root key at the beginning of a backup. */
+public static RootEntry rootEntry(InputStream in, String name) throws IOException {
+ return RootEntry.parse(Header.read(new DataInputStream(in), new BackupSource(Path.of(""), name, false)).root, name);
+}
+
+private static SecretBytes key(RootKey root, UUID id) {
         return Hkdf.key(
                 root.key(RootLabel.BACKUP), Binding.of("ferrohsm backup file").with(id));
     }

@@ -26,7 +26,7 @@ import org.ferrohsm.store.api.StoreWriter;
 public final class Restoration {
     private static final String WHY = "the token has been restored from a backup";
 
-    private static final String TIME = Registry.LASTING + "restored";
+    static final String TIME = Registry.LASTING + "restored";
 
     private final Ledger ledger;
     private final AuditLog audit;

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.service;
 
+import org.ferrohsm.audit.log.Hold;
+
 import java.time.Clock;
 import java.util.Collection;
 import java.util.Set;
@@ -258,7 +260,9 @@ public final class Gate {
         return formats;
     }
 
-    StateGuard states() {
+    Hold hold() { return audit.hold(); }
+
+StateGuard states() {
         return states;
     }
 

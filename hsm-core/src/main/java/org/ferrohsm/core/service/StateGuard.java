@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.service;
 
+import org.ferrohsm.audit.log.Hold;
+
 import java.time.Clock;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -50,7 +52,7 @@ final class StateGuard {
     @Nullable
     KeyState admit(Session session, PolicyEnforcer.Use use, long stamp, boolean mayRecover) {
         UUID token = session.access().token();
-        HsmObject wrapped = use.other();
+        requireNotHeld(session, use); HsmObject wrapped = use.other();
         if (wrapped != null) {
             KeyState state = states.of(token, wrapped, stamp).state();
             if (!state.allowsExport()) {
@@ -82,14 +84,24 @@ final class StateGuard {
 
     /** Refuses to continue a use that was admitted at {@code stamp}, if its key has lost the right to it since. */
     void requireStill(Session session, PolicyEnforcer.Use use, long stamp, boolean isRecovery) {
-        gate.rights().requireStill(session, use);
+        gate.rights().requireStill(session, use); requireNotHeld(session, use);
         long now = stamp(session);
         if (now != stamp) {
             admit(session, use.withKey(session.access().newest(use.key())), now, isRecovery);
         }
     }
 
-    /** What the key's state and dates would say to an operation. */
+    /** Refuses the keys that another history of the store has restricted, and every copy of them. */
+private void requireNotHeld(Session session, PolicyEnforcer.Use use) {
+ Hold hold = gate.hold();
+ if (hold.isNone()) { return; }
+ for (UUID id : hold.stoppedKeys(session.access().token())) {
+  HsmObject stopped = session.access().load(id);
+  if (stopped != null && stopped.holdsSecret() && (stopped.hasValueOf(use.key()) || (use.other() != null && stopped.hasValueOf(use.other())))) { throw hold.refusal(); }
+ }
+}
+
+/** What the key's state and dates would say to an operation. */
     StateRules.Permission permission(Session session, HsmObject key, GovernedOperation operation, long mechanism) {
         KeyState state = states.of(session.access().token(), key).state();
         if (operation == GovernedOperation.FETCH) {

@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.token;
 
+import java.util.List;
+import org.ferrohsm.crypto.object.KeyState;
+
 import java.math.BigInteger;
 import java.security.SecureRandom;
 import java.util.Arrays;
@@ -33,6 +36,7 @@ import org.ferrohsm.store.entry.StoreEntry;
 public final class KeyBindings {
 
     private static final int NAME = 16;
+private static final List<KeyState> STRICTER = List.of(KeyState.RETIRED, KeyState.SUSPENDED, KeyState.COMPROMISED);
 
     private final RootKey root;
     private final Sealer sealer;
@@ -67,7 +71,25 @@ public final class KeyBindings {
         }
     }
 
-    /** Forgets all values of a token, whose objects have been removed. */
+    /**
+ * Adds what binds a value in another history, and gives it the stricter of both states.
+ *
+ * @param mayLoosen whether only the other history has changed it, so that its state counts in any case
+ */
+void merge(StoreWriter tx, StoreReader other, UUID token, String valueName, boolean mayLoosen) {
+ StoreEntry<AttributeSet> entry = EntryKind.KEY_BINDING.in(token, valueName).as(ObjectCodec.attributes(token));
+ AttributeSet ours = entry.get(tx, sealer).orElse(AttributeSet.EMPTY);
+ AttributeSet theirs = entry.get(other, sealer).orElse(ours);
+ AttributeSet.Builder both = mayLoosen ? ours.toBuilder().putAll(theirs) : theirs.toBuilder().putAll(ours);
+ if (theirs.contains(Cka.CKA_TRUSTED) && !theirs.flag(Cka.CKA_TRUSTED)) { both.put(Cka.CKA_TRUSTED, false); }
+ KeyStatus here = KeyStatus.ofValue(ours);
+ KeyStatus there = KeyStatus.ofValue(theirs);
+ KeyStatus stricter = STRICTER.indexOf(there.state()) > STRICTER.indexOf(here.state()) ? there : here;
+ // The state must be newer than those in the key's rows, which can come from either history.
+ entry.put(tx, sealer, mayLoosen || here.equals(there) ? both.build() : here.orNewer(there).next(stricter.state(), 0).appliedTo(both.build()));
+}
+
+/** Forgets all values of a token, whose objects have been removed. */
     static void clear(StoreWriter tx, UUID token) {
         EntryKind.KEY_BINDING.removeAll(tx, token);
     }

@@ -117,6 +117,9 @@ public final class KeyStates {
                 bindings.put(tx, token, key, status.appliedTo(binding));
             }
         }
-        EntryKind.KEY_STATE_STAMP.in(token).as(EntryCodec.NUMBER).put(tx, random.nextLong() | 1);
+        changed(tx, token); }
+
+/** Makes all processes read the states of a token's keys again. */
+public void changed(StoreWriter tx, UUID token) { EntryKind.KEY_STATE_STAMP.in(token).as(EntryCodec.NUMBER).put(tx, random.nextLong() | 1);
     }
 }

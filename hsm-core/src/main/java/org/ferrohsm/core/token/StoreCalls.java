@@ -115,4 +115,7 @@ abstract class StoreCalls {
             throw Transactions.fault(e);
         }
     }
+
+/** See {@link TokenStore#rewinds}. */
+int rewinds() { return store.rewinds(); }
 }

@@ -113,7 +113,18 @@ public interface StoreOperations {
     /** For the store's owner: prunes the log, and puts the archive into the places of {@code backup.to}. */
     Maintenance.Archive archiveLog();
 
-    /** Makes a backup for {@link #readBackup}, in place of any that was not read to its end, and returns its length. */
+    /** For the store's owner: compares the store with its anchors and places, and returns the first history on which a person has to decide. */
+Optional<OtherHistory> otherHistory();
+
+/**
+ * For the store's owner: takes that history or sets it aside, and ends all open requests.
+ *
+ * @param sessions one with a user's login for each of {@link OtherHistory#logins}
+ * @throws org.ferrohsm.core.fault.HsmException FUNCTION_REJECTED until each token's administration has approved, if it has to
+ */
+void resume(String history, OtherHistory.Choice choice, List<Long> sessions);
+
+/** Makes a backup for {@link #readBackup}, in place of any that was not read to its end, and returns its length. */
     long createBackup();
 
     /** The next part of the backup; empty at its end. */

@@ -95,4 +95,10 @@ public abstract class StoreLayer implements TokenStore {
     public void close() {
         raw.close();
     }
+
+@Override public boolean isMarkedLost() { return raw.isMarkedLost(); }
+
+@Override public void markLost(boolean isLost) { raw.markLost(isLost); }
+
+@Override public int rewinds() { return raw.rewinds(); }
 }

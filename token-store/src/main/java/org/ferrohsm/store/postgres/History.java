@@ -45,4 +45,9 @@ final class History {
             latest = commit;
         }
     }
+
+/** Goes on from a commit that does not follow {@code lost}, unless another thread has done so. */
+synchronized void wentBack(Commit lost, Commit head) {
+ if (lost.equals(latest)) { revision = new Revision(++revisions, new RowCache()); latest = head; }
+}
 }

@@ -198,7 +198,11 @@ public final class PostgresStore implements TokenStore {
         return readers.use(session -> PostgresMaintenance.olderNodes(session, url));
     }
 
-    @Override
+    @Override public boolean isMarkedLost() { revision(); return primary.isMarkedLost(); }
+
+@Override public void markLost(boolean isLost) { requireOpen(); readers.use(session -> primary.markLost(session, isLost)); }
+
+@Override
     public Optional<String> remnants() {
         return Optional.of(
                 "PostgreSQL keeps erased secrets, still encrypted, in its dead rows, write-ahead log, standbys"

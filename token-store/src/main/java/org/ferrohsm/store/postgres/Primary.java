@@ -17,8 +17,8 @@ import org.ferrohsm.store.api.StoreException.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a server's answers can be trusted: it must still be the primary, commit durably, agree with this node's clock,
- * and have every commit that this node has seen (ADR 19).
+ * Decides whether a server's answers can be trusted: it must still be the primary, commit durably, and agree with this node's clock (ADR 19).
+ * If it lacks a commit that this node has seen, the audit log tells what was lost (ADR 109).
  */
 final class Primary {
     private static final long MAX_SKEW_MILLIS = 2000;
@@ -44,8 +44,8 @@ final class Primary {
         }
 
         /** All new stores have the same id, so that proves nothing. */
-        boolean isStill(Commit known) {
-            return commits > 0 && id == known.id() && !lost;
+        boolean isStill(Commit known, boolean wasLost) {
+            return commits > 0 && id == known.id() && lost == wasLost;
         }
     }
 
@@ -69,7 +69,7 @@ final class Primary {
     private final Node node;
     private final History history;
     private final Connector connector;
-    private volatile long server;
+    private volatile long server; private volatile boolean isMarkedLost;
     private volatile Lease lease = new Lease(0, 0, 0);
 
     Primary(PostgresUrl url, Node node, History history) {
@@ -139,7 +139,7 @@ final class Primary {
         Commit known = Objects.requireNonNull(history.latest());
         List<Head> heads = query.get();
         Head head = heads.isEmpty() ? null : heads.get(0);
-        long millis = head != null && head.isStill(known) && serves(session) && agreesWithClock(head.millis)
+        long millis = head != null && head.isStill(known, isMarkedLost) && serves(session) && agreesWithClock(head.millis)
                 ? head.millis
                 : state(session, Timeouts.PROBE, STATE).millis;
         Lease held = lease;
@@ -243,19 +243,12 @@ final class Primary {
         if (known != null && !known.instance().equals(state.head.instance())) {
             throw PostgresFaults.refusal(session.host(), "now has a different store; restart this node to use it");
         }
-        boolean missing = known != null
-                && (state.head.number() < known.number()
-                        || (state.knownId != known.id() && !known.isForgottenAt(state.head)));
-        if (missing && !state.lost) {
-            // Nodes that start later cannot see the loss for themselves.
-            session.execute("UPDATE state SET lost = true WHERE one; COMMIT");
-        }
-        if (missing || (state.lost && !url.acceptsLoss())) {
-            throw new StoreException(
-                    Kind.DAMAGED,
-                    "PostgreSQL at " + session.host()
-                            + " has lost commits, so destroyed keys and spent approvals may be back; follow docs/runbooks/lost-database.md",
-                    null);
-        }
-    }
+        if (known != null && (state.head.number() < known.number() || (state.knownId != known.id() && !known.isForgottenAt(state.head)))) {
+ history.wentBack(known, state.head); }
+ isMarkedLost = state.lost; }
+
+/** What the server has last said. */
+boolean isMarkedLost() { return isMarkedLost; }
+
+long markLost(Session session, boolean isLost) { return commit(session, "UPDATE state SET lost = ? WHERE one RETURNING commits", isLost); }
 }

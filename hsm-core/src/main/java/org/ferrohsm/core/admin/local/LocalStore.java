@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.admin.local;
 
+import org.ferrohsm.core.admin.OtherHistory;
+import org.ferrohsm.core.session.Session;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -98,7 +101,15 @@ record LocalStore(LocalAdministration hsm) implements StoreOperations {
         return hsm.runtime().upkeep().archive(Gate.requester(hsm.application()));
     }
 
-    @Override
+    @Override public Optional<OtherHistory> otherHistory() {
+ hsm.application().caller().requireOwner("compare the store with its history");
+ return hsm.runtime().resuming().describe(); }
+
+@Override public void resume(String history, OtherHistory.Choice choice, List<Long> sessions) {
+ hsm.application().caller().requireOwner("resume the store");
+ hsm.runtime().resuming().resume(Gate.requester(hsm.application()), history, choice, sessions.stream().map(hsm::session).map(Session::access).toList()); }
+
+@Override
     public long createBackup() {
         return hsm.asOfficer("create a backup").stagedBackups().create(hsm.application());
     }

@@ -196,4 +196,6 @@ public final class LayeredStore extends StoreLayer {
             known.close();
         }
     }
+
+@Override public int rewinds() { return longest.rewinds(); }
 }

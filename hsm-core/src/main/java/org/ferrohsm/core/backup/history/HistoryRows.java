@@ -1,0 +1,106 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.backup.history;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ferrohsm.audit.log.AuditLog;
+import org.ferrohsm.audit.log.LogHistory;
+import org.ferrohsm.audit.log.LogPoint;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.audit.tlog.TreeHash;
+import org.ferrohsm.core.backup.ChainEnd;
+import org.ferrohsm.core.backup.RestoredFrom;
+import org.ferrohsm.core.backup.continuous.ContinuousBackups;
+import org.ferrohsm.core.backup.continuous.StateEntries;
+import org.ferrohsm.core.backup.restore.Baseline;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.token.UncheckedStore;
+import org.ferrohsm.store.api.AuditRow;
+import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.StoreWriter;
+
+/** Reads and writes what the store knows of its other histories. Only the methods that take a transaction may be called in one. */
+final class HistoryRows {
+    /** A restore writes a few records for each token, and then names the old log. */
+    private static final int PAGE = 64;
+
+    private static final Set<String> OF_RESTORE = Stream.of(AuditAction.LOG_CREATE, AuditAction.RESTORE, AuditAction.APPROVAL_REQUEST, AuditAction.ENTRY_STATE)
+        .map(AuditAction::name).collect(Collectors.toUnmodifiableSet());
+
+    private final UncheckedStore store;
+    private final AuditLog audit;
+    private final LogHistory history;
+    private final ContinuousBackups backups;
+    private final StateEntries entries;
+
+    /** The entry as it was stored, and what of it counts. */
+    record Loaded(LogPoint stored, Settled settled) {}
+
+    HistoryRows(UncheckedStore store, AuditLog audit, LogHistory history, ContinuousBackups backups) {
+        this.store = store;
+        this.audit = audit;
+        this.history = history;
+        this.backups = backups;
+        this.entries = backups.entries();
+    }
+
+    Loaded load() {
+        Settled stored = store.read(this::stored);
+        Settled valid = history.has(stored.head()) == LogHistory.Presence.NO ? Settled.NOTHING : stored;
+        return new Loaded(stored.head(), valid.origin().isPresent() ? valid : valid.with(valid.head(), origin(), List.of(), any -> true, List.of()));
+    }
+
+    Settled stored(StoreReader tx) {
+        return entries.load(tx, Settled.ENTRY).orElse(Settled.NOTHING);
+    }
+
+    /** Fails if another process has changed the entry since it was loaded. */
+    void save(StoreWriter tx, Loaded before, Settled after) {
+        if (!stored(tx).head().equals(before.stored)) {
+            throw Fault.FUNCTION_FAILED.because("another node has just dealt with the store's history: try again");
+        }
+        entries.save(tx, Settled.ENTRY, after);
+        traces(tx).without(after.excused(), after.head().count()).save(entries, tx);
+    }
+
+    SharedTraces traces(StoreReader tx) {
+        return SharedTraces.load(entries, tx);
+    }
+
+    void share(Collection<Trace> traces) { store.write(tx -> traces(tx).with(traces).save(entries, tx));
+    }
+
+    private Optional<RestoredFrom> origin() {
+        for (long from = 0; backups.isOn(); from += PAGE) {
+            long first = from;
+            List<AuditRow> page = store.read(tx -> tx.audit(first, PAGE));
+            for (AuditRow row : page) {
+                Optional<AuditRecord> record = AuditRecord.of(row).filter(each -> OF_RESTORE.contains(each.event().operation()));
+                Optional<RestoredFrom> origin = record.flatMap(RestoredFrom::of);
+                if (record.isEmpty() || origin.isPresent()) {
+                    return origin.filter(any -> history.has(LogPoint.of(row.seq() + 1, TreeHash.leaf(row.record()))) == LogHistory.Presence.YES);
+                }
+            }
+            if (page.size() < PAGE) {
+                break;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** An entry of the senders counts only if the log has its last chain, because it may have been kept while the rest was rewound. */
+    Baseline baseline() {
+        Settled settled = load().settled;
+        Stream<ChainEnd> sent = backups.chainsByEntry().stream()
+            .filter(ends -> ends.stream().map(ChainEnd::point).max(Comparator.comparingLong(LogPoint::count)).filter(last -> history.has(last) != LogHistory.Presence.NO).isPresent())
+            .flatMap(List::stream);
+        return new Baseline(audit.id(), history::has, settled.origin(), ChainEnd.byChain(Stream.concat(settled.chains().stream(), sent)), settled.ends(), Set.copyOf(settled.copies()));
+    }
+}

@@ -1,0 +1,67 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.backup.history;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.ferrohsm.audit.failure.FailureLog;
+import org.ferrohsm.core.backup.place.PlaceException;
+import org.ferrohsm.core.backup.restore.Baseline;
+import org.ferrohsm.core.backup.restore.HistoryReader;
+
+/** Reads one place in a thread of its own, so that a place that hangs delays nothing else. It keeps the last result. */
+final class PlaceLook {
+    final HistoryReader reader;
+
+    private final Executor executor;
+    private final FailureLog failures;
+    private final Runnable onEnd;
+    private CompletableFuture<?> running = CompletableFuture.completedFuture(true);
+    private CompletableFuture<?> next = running;
+    private volatile HistoryReader.Found found = HistoryReader.Found.nothing();
+    private volatile Optional<String> problem = Optional.of("it has not answered yet");
+
+    PlaceLook(HistoryReader reader, Executor executor, FailureLog failures, Runnable onEnd) {
+        this.reader = reader;
+        this.executor = executor;
+        this.failures = failures;
+        this.onEnd = onEnd;
+    }
+
+    /** Returns a reading that begins after this call. At most one waits behind the one that is running. */
+    synchronized CompletableFuture<?> start(Supplier<Baseline> baseline, Supplier<HistoryReader.Depth> depth) {
+        if (running.isDone()) {
+            running = next;
+            next = running.thenRunAsync(() -> read(baseline, depth), executor);
+        }
+        return next;
+    }
+
+    private void read(Supplier<Baseline> baseline, Supplier<HistoryReader.Depth> depth) {
+        String work = "comparing the store with " + reader.place().name();
+        try {
+            found = reader.read(baseline.get(), depth.get());
+            problem = Optional.empty();
+            failures.succeeded(work);
+        } catch (PlaceException e) {
+            // The place's sender reports that.
+            problem = Optional.of(String.valueOf(e.getMessage()));
+        } catch (IOException | RuntimeException | Error e) {
+            problem = Optional.of(failures.failed(work, e));
+        } finally {
+            onEnd.run();
+        }
+    }
+
+    HistoryReader.Found found() {
+        return found;
+    }
+
+    /** Why the last reading has failed. */
+    Optional<String> problem() {
+        return problem;
+    }
+}

@@ -1,0 +1,223 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.backup.restore;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.ferrohsm.audit.log.LogHistory;
+import org.ferrohsm.audit.log.LogPoint;
+import org.ferrohsm.core.backup.ChainEnd;
+import org.ferrohsm.core.backup.ChainFile;
+import org.ferrohsm.core.backup.Lineage;
+import org.ferrohsm.core.backup.place.Place;
+import org.ferrohsm.core.seal.EarlierRoots;
+import org.ferrohsm.core.seal.RootKeys;
+import org.ferrohsm.core.seal.SealKeySource;
+import org.ferrohsm.core.secret.SecretBytes;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the other histories in a place, for a running store and for a restore (ADR 109). Only what a root key has authenticated
+ * counts, so a stranger's files stop nothing. It reads no file of a chain that the baseline has accounted for. For one thread.
+ */
+public final class HistoryReader {
+    /** How many of a log's newest chains a running store asks for a further file. A writer is always in its newest one. */
+    private static final int WATCHED = 6;
+
+    /**
+     * What a place has.
+     *
+     * @param own the chains that have turned out to be part of the baseline
+     * @param doubts why chains could not be compared, by their names
+     * @param listed all chains of related logs
+     */
+    public record Found(List<Branch> branches, List<ChainEnd> own, SortedMap<String, String> doubts, Set<String> listed) {
+        public static Found nothing() {
+            return new Found(new ArrayList<>(), new ArrayList<>(), new TreeMap<>(), new HashSet<>());
+        }
+    }
+
+    private final Place place;
+    private final Supplier<RootKeys> keys;
+    private final Supplier<SealKeySource> seals;
+    private final Supplier<Path> scratch;
+
+    /** The chains that have been found to have another history. */
+    private final Map<String, ChainRecords> others = new HashMap<>();
+
+    private volatile boolean hasSeenOther;
+
+    /** {@code keys} are the baseline's, and stay the caller's. {@code unsealer} opens the chains that have another root key. */
+    public HistoryReader(Place place, Supplier<RootKeys> keys, Supplier<SealKeySource> unsealer, Supplier<Path> scratch) {
+        this.place = place;
+        this.keys = keys;
+        this.seals = () -> new EarlierRoots(keys.get(), SecretBytes.adopt(new byte[0]), unsealer.get());
+        this.scratch = scratch;
+    }
+
+    public Place place() {
+        return place;
+    }
+
+    /** Whether it has met a record that the baseline lacks, even if it is still reading. Any thread may ask. */
+    public boolean hasSeenOther() {
+        return hasSeenOther;
+    }
+
+    /** How much of what the baseline has accounted for is looked at again. */
+    public enum Depth {
+        /** Only further files of the newest chains. */
+        NEW,
+        /** Also the newest histories that have been settled, which may explain a checkpoint. */
+        SETTLED,
+        /** Further files of all chains. */
+        ALL
+    }
+
+    public Found read(Baseline baseline, Depth depth) throws IOException {
+        Found found = Found.nothing();
+        for (String log : place.folders("")) {
+            List<String> chains = place.folders(log + "/").stream().map(chain -> log + "/" + chain).filter(chain -> firstFile(chain).isPresent()).toList();
+            Baseline.Relation relation = relation(baseline, log, chains).orElse(null);
+            for (int i = 0; relation != null && i < chains.size(); i++) {
+                String chain = chains.get(i);
+                found.listed.add(chain);
+                if (isDue(baseline.known().get(chain), depth, chains.size() - i <= WATCHED)) {
+                    for (ListedChain listed : ListedChain.all(place, chain + "/")) {
+                        compare(baseline, relation, listed, found);
+                    }
+                }
+            }
+        }
+        others.keySet().retainAll(found.listed);
+        if (depth == Depth.NEW && !found.branches.isEmpty()) {
+            // They may be the beginnings of one that has been settled.
+            return read(baseline, Depth.SETTLED);
+        }
+        return new Found(joinAcrossGaps(found.branches), found.own, found.doubts, found.listed);
+    }
+
+    private static Optional<ChainFile> firstFile(String chain) {
+        return ChainFile.parse(chain + "/0000000000.backup");
+    }
+
+    private Optional<Baseline.Relation> relation(Baseline baseline, String log, List<String> chains) throws IOException {
+        if (log.equals(baseline.log().toString())) {
+            return Optional.of(Baseline.Relation.SAME);
+        }
+        if (baseline.origin().filter(origin -> origin.log().toString().equals(log)).isPresent()) {
+            return Optional.of(Baseline.Relation.REPLACED);
+        }
+        for (String chain : chains.subList(Math.max(0, chains.size() - 2), chains.size())) {
+            if (!baseline.copies().contains(UUID.fromString(log)) && ChainRecords.lineage(place, chain, keys.get()).flatMap(Lineage::origin).filter(origin -> origin.log().equals(baseline.log())).isPresent()) {
+                return Optional.of(Baseline.Relation.REPLACEMENT);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean isDue(@Nullable ChainEnd known, Depth depth, boolean isWatched) throws IOException {
+        if (known == null || (known.isOwn() ? others.containsKey(known.chain()) : depth != Depth.NEW && isWatched)) {
+            return true;
+        }
+        return (isWatched || depth == Depth.ALL)
+            && !place.list(firstFile(known.chain()).orElseThrow().at(known.number() + 1).name()).isEmpty();
+    }
+
+    private void compare(Baseline baseline, Baseline.Relation relation, ListedChain chain, Found found) throws IOException {
+        ChainRecords reader = others.computeIfAbsent(chain.name(), name -> new ChainRecords(keys, seals, scratch));
+        Predicate<LogPoint> isShared = point -> baseline.shares(relation, point) == LogHistory.Presence.YES;
+        Predicate<Stretch> endsShared = file -> baseline.hasPassedOver(relation, file) || isShared.test(file.end());
+        List<String> problems = new ArrayList<>();
+        NavigableMap<Long, Stretch> files = reader.readBack(chain, endsShared, file -> isEnough(baseline, relation, file), problems);
+        Optional<Lineage> lineage = ChainRecords.lineage(place, chain.name(), keys.get());
+        if (files.isEmpty()) {
+            lineage.ifPresent(known -> files.put(0L, Stretch.empty(known.head(), known.node(), known.millis())));
+        }
+        if (files.isEmpty() || files.lastKey() < chain.lastNumber()) {
+            found.doubts.put(chain.name(), problems.get(0));
+        }
+        Stretch last = files.isEmpty() ? null : files.lastEntry().getValue();
+        if (last == null || endsShared.test(last)) {
+            others.remove(chain.name());
+            Optional.ofNullable(last).ifPresent(end -> found.own.add(new ChainEnd(chain.name(), files.lastKey(), end.end(), true)));
+        } else if (baseline.shares(relation, last.end()) == LogHistory.Presence.ARCHIVED) {
+            if (!baseline.settled().contains(last.end())) {
+                found.doubts.put(chain.name(), "it ends among records that have been archived");
+            }
+        } else {
+            Stretch all = Stretch.join(new ArrayDeque<>(files.values()));
+            Stretch first = files.firstEntry().getValue();
+            Optional<LogPoint> fork = baseline.hasPassedOver(relation, first) ? Optional.of(first.end()) : fork(baseline, relation, all);
+            LogPoint from = fork.or(() -> lineage.stream().flatMap(known -> known.earlier().stream())
+                    .filter(end -> end.isOwn() && end.chain().startsWith(chain.first().log().toString()))
+                    .map(ChainEnd::point).sorted(Comparator.comparingLong(point -> -point.count())).filter(isShared).findFirst())
+                .orElse(LogPoint.START);
+            found.branches.add(new Branch(chain.first().log(), relation, place.name(), List.of(new ChainEnd(chain.name(), files.lastKey(), all.end(), false)),
+                from, from, List.of(fork.isPresent() ? all.after(from.count()) : all), reader.isUnderOwnRoot()).knowing(baseline.settled()));
+        }
+    }
+
+    private boolean isEnough(Baseline baseline, Baseline.Relation relation, Stretch file) {
+        boolean isEnough = baseline.hasPassedOver(relation, file) || !mayDiffer(baseline.shares(relation, file.start()));
+        if (!isEnough) {
+            hasSeenOther = true;
+        }
+        return isEnough;
+    }
+
+    private static boolean mayDiffer(LogHistory.Presence presence) {
+        return presence == LogHistory.Presence.NO || presence == LogHistory.Presence.DAMAGED;
+    }
+
+    /** The last state among these records that the baseline has had. */
+    private static Optional<LogPoint> fork(Baseline baseline, Baseline.Relation relation, Stretch records) {
+        long low = records.start().count();
+        for (long high = records.end().count(); high - low > 1; ) {
+            long middle = (low + high) / 2;
+            if (mayDiffer(baseline.shares(relation, records.at(middle)))) {
+                high = middle;
+            } else {
+                low = middle;
+            }
+        }
+        return Optional.of(records.at(low)).filter(point -> baseline.shares(relation, point) == LogHistory.Presence.YES);
+    }
+
+    /** After a pruning, no record links a chain to the one before it, but its lineage does. */
+    private List<Branch> joinAcrossGaps(List<Branch> branches) throws IOException {
+        List<Branch> tips = new ArrayList<>(Branch.tips(branches.stream()));
+        for (int i = 0; i < tips.size(); i++) {
+            Set<LogPoint> ancestors = ChainRecords.lineage(place, tips.get(i).chains().get(0).chain(), keys.get()).stream()
+                .flatMap(lineage -> lineage.earlier().stream()).filter(ChainEnd::isOwn).map(ChainEnd::point).collect(Collectors.toSet());
+            for (Branch earlier : List.copyOf(tips.subList(i + 1, tips.size()))) {
+                if (earlier.log().equals(tips.get(i).log()) && ancestors.contains(earlier.end())) {
+                    tips.set(i, tips.get(i).after(earlier));
+                    tips.remove(earlier);
+                }
+            }
+        }
+        return tips;
+    }
+
+    /** The rows of a chain, in a store in memory. Unlike the rest of this class, any thread may use them. */
+    public ChainStates states() {
+        return new ChainStates(place, seals.get(), scratch.get());
+    }
+}

@@ -1,0 +1,123 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.backup.restore;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import org.ferrohsm.audit.log.LogPoint;
+import org.ferrohsm.audit.log.Segments;
+import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.audit.tlog.Frontier;
+import org.ferrohsm.audit.tlog.TreeHash;
+import org.ferrohsm.core.admin.NamedKeyOperations.Effect;
+import org.ferrohsm.store.api.AuditRow;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records that follow each other in a log: the leaf hashes of all, and the changes in full.
+ *
+ * @param start the state before the first
+ * @param tree that of the start, if a segment begins there
+ * @param node which node wrote the last one
+ */
+public record Stretch(LogPoint start, @Nullable Frontier tree, byte[] leaves, List<AuditRecord> changes, String node, long millis) {
+    /** The most records of one history that are compared. Their hashes take 32 MiB. */
+    static final int MOST = 1 << 20;
+
+    static Stretch empty(LogPoint point, String node, long millis) {
+        return new Stretch(point, null, new byte[0], List.of(), node, millis);
+    }
+
+    /** Of rows that may be damaged, it has those after the last break in their chain. */
+    static Stretch of(List<AuditRow> rows) {
+        ByteArrayOutputStream leaves = new ByteArrayOutputStream();
+        List<AuditRecord> changes = new ArrayList<>();
+        LogPoint start = LogPoint.START; Frontier tree = null;
+        byte[] last = new byte[0];
+        String node = "";
+        long millis = 0;
+        for (AuditRow row : rows) {
+            AuditRecord record = AuditRecord.of(row).orElse(null);
+            byte[] leaf = TreeHash.leaf(row.record());
+            if (record == null || !Arrays.equals(record.previous(), last)) {
+                start = record == null ? LogPoint.of(row.seq() + 1, leaf) : LogPoint.of(row.seq(), record.previous());
+                tree = record == null ? null : Segments.treeBefore(record).orElse(null); leaves.reset();
+                changes.clear();
+            }
+            last = leaf;
+            if (record != null) {
+                leaves.writeBytes(leaf);
+                node = record.node();
+                millis = record.wallMillis();
+                if (Effect.of(record.event()).isChange()) {
+                    changes.add(record);
+                }
+            }
+        }
+        return new Stretch(start, tree, leaves.toByteArray(), changes, node, millis);
+    }
+
+    /** Records that change nothing. */
+    public static Stretch ofUses(LogPoint start, List<byte[]> leaves, String node, long millis) {
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        leaves.forEach(all::writeBytes);
+        return new Stretch(start, null, all.toByteArray(), List.of(), node, millis);
+    }
+
+    /** Each must begin where the one before it ends. */
+    static Stretch join(Deque<Stretch> parts) {
+        ByteBuffer all = ByteBuffer.allocate(parts.stream().mapToInt(part -> part.leaves.length).sum());
+        parts.forEach(part -> all.put(part.leaves));
+        Stretch last = parts.stream().reduce((earlier, later) -> later.node.isEmpty() ? earlier : later).orElseThrow();
+        return new Stretch(parts.getFirst().start, parts.getFirst().tree, all.array(), parts.stream().flatMap(part -> part.changes.stream()).toList(), last.node, last.millis);
+    }
+
+    public LogPoint end() {
+        return at(start.count() + leaves.length / TreeHash.LENGTH);
+    }
+
+    /** The state after {@code count} records of the log, which must lie between the start and the end. */
+    LogPoint at(long count) {
+        return count == start.count() ? start : LogPoint.of(count, leaf(count - 1));
+    }
+
+    private byte[] leaf(long seq) {
+        int from = (int) (seq - start.count()) * TreeHash.LENGTH;
+        return Arrays.copyOfRange(leaves, from, from + TreeHash.LENGTH);
+    }
+
+    private boolean reaches(long count) {
+        return count >= start.count() && count - start.count() <= leaves.length / TreeHash.LENGTH;
+    }
+
+    public boolean contains(LogPoint point) {
+        return reaches(point.count()) && at(point.count()).equals(point);
+    }
+
+    /** The part after {@code count} records of the log. */
+    Stretch after(long count) {
+        return new Stretch(at(count), null, Arrays.copyOfRange(leaves, (int) (count - start.count()) * TreeHash.LENGTH, leaves.length),
+            changes.stream().filter(record -> record.seq() >= count).toList(), node, millis);
+    }
+
+    /** The checkpoints that were made of these records. {@code shared} gives the tree of so many records of the baseline. */
+public List<LogPoint> matching(Collection<LogPoint> checkpoints, LongFunction<Optional<Frontier>> shared) {
+ List<LogPoint> within = checkpoints.stream().filter(each -> reaches(each.count())).sorted(Comparator.comparingLong(LogPoint::count)).toList();
+ Frontier grown = within.isEmpty() ? null : tree != null ? tree.copy() : shared.apply(start.count()).orElse(null);
+ if (grown == null) { return List.of(); }
+ List<LogPoint> found = new ArrayList<>();
+ for (LogPoint checkpoint : within) {
+  while (grown.size() < checkpoint.count()) { grown.add(leaf(grown.size())); }
+  if (Arrays.equals(grown.root(), checkpoint.bytes())) { found.add(checkpoint); }
+ }
+ return found;
+    }
+}

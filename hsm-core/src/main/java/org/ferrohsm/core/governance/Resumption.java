@@ -1,0 +1,112 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.governance;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.approval.Digests;
+import org.ferrohsm.core.governance.approval.RequestRecord;
+import org.ferrohsm.core.governance.approval.RequestState;
+import org.ferrohsm.core.governance.ledger.GovernanceState;
+import org.ferrohsm.core.governance.ledger.Ledger;
+import org.ferrohsm.core.governance.people.Approver;
+import org.ferrohsm.core.governance.people.People;
+import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.core.governance.policy.Quorum;
+import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.StoreWriter;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** The governance of {@code store resume} in one token: its approval, the end of open requests, and its records (ADR 109). */
+public final class Resumption {
+    private static final String WHY = "the store had another history";
+
+    private final Governance governance;
+    private final Ledger ledger;
+    private final UUID token;
+    private final GovernedAction action;
+    private final byte[] data;
+
+    /** Approvers read {@code text}, and their approval holds for it and {@code history}. */
+    public Resumption(Governance governance, UUID token, Requester requester, String text, String history) {
+        this.governance = governance;
+        this.ledger = governance.ledger();
+        this.token = token;
+        this.action = GovernedAction.onToken(token, requester, AuditAction.RESUME, GovernedOperation.STATE, text);
+        this.data = Digests.of("ferrohsm-store-resume-v1", (history + "\n" + text).getBytes(UTF_8));
+    }
+
+    /** Opens the request unless it has been approved, and returns what to throw once that is committed. */
+    public Optional<HsmException> ask(StoreWriter tx) {
+        return withPolicy(tx, (state, policy) -> governance.isFree(tx, state, policy, action, data) ? Optional.empty() : perform(tx, state, policy));
+    }
+
+    /** Spends the approval, if the token has a policy. */
+    public void spend(StoreWriter tx) {
+        if (withPolicy(tx, (state, policy) -> perform(tx, state, policy)).isPresent()) {
+            throw Fault.FUNCTION_REJECTED.because("the store or an approval has changed in the meantime: start again");
+        }
+    }
+
+    private Optional<HsmException> withPolicy(StoreReader tx, BiFunction<GovernanceState, ActivePolicy, Optional<HsmException>> work) {
+        return ledger.read(tx, token).flatMap(state -> Governance.policy(tx, state).flatMap(policy -> work.apply(state, policy)));
+    }
+
+    private Optional<HsmException> perform(StoreWriter tx, GovernanceState state, ActivePolicy policy) {
+        return governance.perform(tx, state, policy, action, data, same -> List.of(event()));
+    }
+
+    public AuditEvent.Builder event() {
+        return action.event(AuditAction.RESUME);
+    }
+
+    /** Fails unless the votes also meet the administration of the other history. Otherwise a rewind would undo a change of people. */
+    public void requireVotesOf(StoreReader tx, StoreReader other) {
+        ActivePolicy theirs = ledger.restored(other, token).flatMap(state -> Governance.policy(other, state)).orElse(null);
+        if (theirs == null) {
+            return;
+        }
+        Quorum quorum = theirs.policy().administration().quorum();
+        RequestStore requests = governance.requestStore();
+        List<Approver> voters = ledger.read(tx, token).flatMap(state -> requests.open(tx, state, action.subject(data))).stream()
+            .flatMap(record -> record.votes().values().stream().flatMap(vote -> requests.voteCounter().keyFileApproval(record.request(), vote, quorum, theirs.people()).stream()))
+            .toList();
+        if (!quorum.isMetBy(People.groupsByPerson(voters).values())) {
+            throw Fault.FUNCTION_REJECTED.because("the other history has changed the policy or the approvers, so dropping that also needs " + quorum
+                + " of its own, and those who have approved are not enough there: have people approve who count in both, or take that history (docs/runbooks/history.md)");
+        }
+    }
+
+    /**
+     * Ends the open requests, which may have been used or denied in the other history, takes the planned rows, and records all that.
+     *
+     * @param isNew whether the token has just been copied from the other history
+     */
+    public void finish(StoreWriter tx, Optional<BookMerge> merge, boolean isNew, List<AuditEvent.Builder> records, byte[] stateRoot) {
+        Optional<GovernanceState> theirs = merge.flatMap(plan -> plan.theirs(ledger));
+        GovernanceState state = isNew ? ledger.restored(tx, token).orElse(null)
+            : theirs.isPresent() ? ledger.readOrBegin(tx, token) : ledger.read(tx, token).orElse(null);
+        List<AuditEvent.Builder> events = new ArrayList<>(records);
+        if (state == null) {
+            events.add(event().stateRoot(stateRoot));
+            governance.audit().append(tx, events.stream().map(AuditEvent.Builder::build).toList());
+            return;
+        }
+        for (RequestRecord open : governance.requestStore().all(tx, state)) {
+            // A review allows nothing, and this log has no record of a new token's requests.
+            if (isNew || open.request().subject().operation() != GovernedOperation.REVIEW) {
+                governance.requestStore().end(tx, state, open, RequestState.Event.SUPERSESSION, WHY, isNew ? new ArrayList<>() : events);
+            }
+        }
+        theirs.ifPresent(other -> merge.orElseThrow().apply(tx, state, other));
+        events.add(event());
+        ledger.save(tx, state, events);
+    }
+}

@@ -1,0 +1,157 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.maintenance.resume;
+
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.ferrohsm.audit.log.LogHistory;
+import org.ferrohsm.audit.log.LogPoint;
+import org.ferrohsm.audit.log.TokenSummary;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.core.admin.NamedKeyOperations.Effect;
+import org.ferrohsm.core.backup.restore.Baseline;
+import org.ferrohsm.core.backup.restore.Branch;
+import org.ferrohsm.core.backup.restore.ChainStates;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.text.Trace;
+import org.ferrohsm.core.token.Sides;
+import org.ferrohsm.crypto.primitive.HostJce;
+import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.TokenRow;
+import org.ferrohsm.store.api.TokenStore;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** One other history with its rows, and the rows of the time before it parted from this one. */
+final class Comparison {
+    final Optional<Branch> branch;
+    final List<Trace> unknown;
+
+    private final ResumeParts parts;
+    private final LogHistory history;
+    private final List<AuditRecord> theirs;
+    private final List<String> obstacles = new ArrayList<>();
+    private Optional<TokenStore> theirRows = Optional.empty();
+    private Optional<TokenStore> baseRows = Optional.empty();
+
+    Comparison(ResumeParts parts, Optional<Branch> branch, List<Trace> unknown) {
+        this.parts = parts;
+        this.history = parts.anchoring().history();
+        this.branch = branch;
+        this.unknown = unknown;
+        this.theirs = branch.map(Branch::changes).orElse(List.of());
+        if (!unknown.isEmpty()) {
+            obstacles.add("records that no place has, which may have suspended or destroyed keys, or ended rights");
+        }
+        if (theirs.stream().anyMatch(record -> record.event().is(AuditAction.SEAL_CHANGE))) {
+            obstacles.add("its change of the seals or the root key, which has to be repeated");
+        }
+        branch.ifPresent(this::read);
+    }
+
+    private void read(Branch other) {
+        if (other.relation() == Baseline.Relation.REPLACEMENT) {
+            obstacles.add("anything of the store that has replaced this one");
+            return;
+        }
+        ChainStates states = parts.watch().states(other);
+        try {
+            ChainStates.State state = states.at(other.chains().get(0));
+            if (state.rows().read(tx -> tx.tokens().stream().anyMatch(row -> parts.coverage().compare(tx, row, state.logged().getOrDefault(row.id(), TokenSummary.NONE)).isPresent()))) {
+                throw Fault.DATA_INVALID.because("they are not what its audit log says");
+            }
+            theirRows = Optional.of(state.rows());
+        } catch (HsmException e) {
+            obstacles.add("its rows, because " + e.getMessage());
+            return;
+        }
+        baseRows = states.before(other.log(), other.since().count(), point -> isBase(other, point)).map(ChainStates.State::rows);
+    }
+
+    /** A file rarely ends exactly at the fork. An earlier one is as good if no key or right has changed in between. */
+    private boolean isBase(Branch other, LogPoint point) {
+        return point.equals(other.since()) || (isFirstFork(other) && parts.store().read(tx -> changesAfter(tx, point))
+            .filter(changes -> changes.stream().noneMatch(record -> record.seq() < other.from().count() && Effect.of(record.event()).isLasting())).isPresent());
+    }
+
+    private static boolean isFirstFork(Branch other) {
+        return other.relation() == Baseline.Relation.SAME && other.since().equals(other.from());
+    }
+
+    /** Empty if this log does not have all records after the point. */
+    private Optional<List<AuditRecord>> changesAfter(StoreReader tx, LogPoint point) {
+        List<AuditRecord> changes = new ArrayList<>();
+        return history.readAfter(tx, point, record -> {
+            if (Effect.of(record.event()).isChange()) {
+                changes.add(record);
+            }
+        }) ? Optional.of(changes) : Optional.empty();
+    }
+
+    /** The changes that only this history has; empty if they are not known. */
+    Optional<List<AuditRecord>> ours(StoreReader tx) {
+        return branch.filter(other -> other.relation() != Baseline.Relation.REPLACEMENT)
+            .flatMap(other -> changesAfter(tx, other.relation() == Baseline.Relation.SAME ? other.from() : LogPoint.START));
+    }
+
+    List<AuditRecord> theirs() {
+        return theirs;
+    }
+
+    /** What cannot be taken, whichever token it concerns. */
+    List<String> obstacles() {
+        return obstacles;
+    }
+
+    boolean canBeTaken() {
+        return theirRows.isPresent();
+    }
+
+    /** Whether {@link #theirs} has every change. */
+    boolean isComplete() {
+        return unknown.isEmpty() && branch.filter(Branch::isComplete).isPresent();
+    }
+
+    boolean isUnderOwnRoot() {
+        return branch.filter(Branch::isUnderOwnRoot).isPresent();
+    }
+
+    /** It stays the same while a copy goes on using keys, so that an approval stays good. */
+    String id() {
+        Stream<String> changes = theirs.stream().filter(ChangeList::isShown).map(record -> HexFormat.of().formatHex(record.encode()));
+        Stream<String> points = Stream.concat(branch.map(other -> other.isComplete() ? other.since() : other.end()).stream(), unknown.stream().limit(1).map(Trace::point)).map(LogPoint::hash);
+        MessageDigest digest = HostJce.sha256();
+        Stream.concat(changes, points).forEach(part -> digest.update(part.getBytes(UTF_8)));
+        return HexFormat.of().formatHex(digest.digest());
+    }
+
+    /** Gives {@code work} a plan for each token of either history, and the other's rows. Both are good only until it returns. */
+    <T> T plan(StoreReader tx, boolean takes, BiFunction<List<TokenPlan>, Optional<StoreReader>, T> work) {
+        return reading(theirRows, other -> reading(baseRows, base -> {
+            // Without a chain from before the fork, a token that this history has left alone is its own base.
+            Optional<List<AuditRecord>> ours = base.isEmpty() && branch.filter(Comparison::isFirstFork).isPresent() ? ours(tx) : Optional.empty();
+            Map<UUID, TokenRow> tokens = new LinkedHashMap<>();
+            Stream.concat(Stream.of(tx), other.stream()).flatMap(side -> side.tokens().stream()).forEach(row -> tokens.putIfAbsent(row.id(), row));
+            return work.apply(tokens.values().stream().map(row -> new TokenPlan(parts, this, tx, row,
+                other.map(rows -> new Sides(row.id(), tx, rows, base.or(() -> ours.filter(changes -> isUntouched(row.id(), changes)).map(any -> tx)))), takes)).toList(), other);
+        }));
+    }
+
+    private static boolean isUntouched(UUID token, List<AuditRecord> changes) {
+        return changes.stream().map(AuditRecord::event).noneMatch(event -> token.equals(event.token()) && Effect.of(event).isLasting());
+    }
+
+    private static <T> T reading(Optional<TokenStore> rows, Function<Optional<StoreReader>, T> work) {
+        return rows.isPresent() ? rows.get().read(tx -> work.apply(Optional.of(tx))) : work.apply(Optional.empty());
+    }
+}

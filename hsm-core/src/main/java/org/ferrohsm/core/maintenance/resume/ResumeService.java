@@ -1,0 +1,115 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.maintenance.resume;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ferrohsm.audit.record.LogFork;
+import org.ferrohsm.core.admin.OtherHistory;
+import org.ferrohsm.core.backup.history.Divergence;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.governance.Requester;
+import org.ferrohsm.core.governance.Resumption;
+import org.ferrohsm.core.governance.StorePolicyEnforcer;
+import org.ferrohsm.core.text.Trace;
+import org.ferrohsm.core.token.Role;
+import org.ferrohsm.core.token.TokenAccess;
+import org.ferrohsm.crypto.engine.RunningCall;
+import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.StoreWriter;
+
+/** Shows a store's other history, and takes it or sets it aside in one transaction. */
+public record ResumeService(ResumeParts parts) {
+    /** See {@link org.ferrohsm.core.admin.StoreOperations#otherHistory}. */
+    public Optional<OtherHistory> describe() {
+        return compare().map(other -> parts.store().read(tx -> other.plan(tx, true, (plans, rows) -> new OtherHistory(
+            other.id(), summary(other), ChangeList.lines(other.theirs()), other.ours(tx).map(ChangeList::lines).orElse(List.of()), obstacles(other, plans),
+            plans.stream().filter(TokenPlan::needsLogin).map(plan -> (long) plan.description.slot()).toList(), other.canBeTaken()))));
+    }
+
+    private List<String> summary(Comparison other) {
+        List<String> lines = new ArrayList<>();
+        other.branch.ifPresent(branch -> {
+            lines.add(Divergence.sentence(branch));
+            lines.add("that history is in the chain " + branch.chains().get(0).chain() + " of " + branch.place());
+        });
+        other.unknown.stream().limit(1).map(Trace::sentence).forEach(lines::add);
+        lines.addAll(parts.watch().unread());
+        lines.addAll(parts.watch().doubts());
+        return lines;
+    }
+
+    private static List<String> obstacles(Comparison other, List<TokenPlan> plans) {
+        return Stream.concat(other.obstacles().stream(), plans.stream().flatMap(plan -> plan.obstacles().stream().map(what -> "in " + plan.title() + ", " + what))).toList();
+    }
+
+    /** Of several histories, it takes the longest. Records that no place has go with the last one. */
+    private Optional<Comparison> compare() {
+        RunningCall.slow();
+        parts.watch().look(false);
+        parts.anchoring().deliver();
+        Divergence found = parts.watch().look(true);
+        if (!found.olderNodes().isEmpty()) {
+            throw Fault.ACTION_PROHIBITED.because("the node " + found.olderNodes().get(0) + " is too old to go on after another history: stop it, and upgrade it");
+        }
+        List<Divergence.Explained> open = found.open();
+        if (open.isEmpty() && found.unknown().isEmpty()) {
+            parts.watch().unread().stream().findFirst().ifPresent(why -> {
+                throw Fault.DEVICE_ERROR.because("no other history is known, but " + why);
+            });
+            return Optional.empty();
+        }
+        return Optional.of(new Comparison(parts, open.stream().map(Divergence.Explained::branch).findFirst(), open.size() > 1 ? List.of() : found.unknown()));
+    }
+
+    /** See {@link org.ferrohsm.core.admin.StoreOperations#resume}. */
+    public void resume(Requester requester, String id, OtherHistory.Choice choice, List<TokenAccess> logins) {
+        Comparison other = compare().filter(found -> found.id().equals(id)).orElseThrow(() -> Fault.FUNCTION_FAILED.because(
+            "the other history is no longer the one that was shown: stop every copy of the store, and try again"));
+        boolean takes = choice != OtherHistory.Choice.SET_ASIDE;
+        StorePolicyEnforcer.throwAll(parts.store().write(tx -> other.plan(tx, takes, (plans, rows) -> {
+            requirePossible(other, plans, choice, logins);
+            return plans.stream().filter(TokenPlan::needsVotes)
+                .flatMap(plan -> plan.resumption(requester).ask(tx).map(refusal -> refusal.withPrefix("in " + plan.title() + ", ")).stream()).toList();
+        })));
+        parts.watch().settle(other.branch, other.unknown, takes ? LogFork.Outcome.TAKEN : LogFork.Outcome.ASIDE, requester.actor(),
+            settlement -> parts.store().write(tx -> other.plan(tx, takes, (plans, rows) -> {
+                requirePossible(other, plans, choice, logins);
+                plans.forEach(plan -> apply(tx, plan, plan.resumption(requester), rows, logins));
+                settlement.accept(tx);
+                return true;
+            })));
+        // Until an anchor or a place has this, another rewind would undo it unnoticed.
+        parts.anchoring().deliver(parts.checkpoints().make());
+    }
+
+    private static void apply(StoreWriter tx, TokenPlan plan, Resumption resumption, Optional<StoreReader> theirs, List<TokenAccess> logins) {
+        if (plan.dropsRules()) {
+            theirs.ifPresent(rows -> resumption.requireVotesOf(tx, rows));
+        }
+        if (plan.needsVotes()) {
+            resumption.spend(tx);
+        }
+        plan.apply(tx, resumption, theirs, login(plan, logins));
+    }
+
+    private static Optional<TokenAccess> login(TokenPlan plan, List<TokenAccess> logins) {
+        return logins.stream().filter(login -> login.token().equals(plan.token) && login.role() == Role.USER).findFirst();
+    }
+
+    private static void requirePossible(Comparison other, List<TokenPlan> plans, OtherHistory.Choice choice, List<TokenAccess> logins) {
+        if (choice != OtherHistory.Choice.SET_ASIDE && !other.canBeTaken()) {
+            throw Fault.ACTION_PROHIBITED.because("nothing of the other history can be taken. To go on without it, run `ferrohsm store resume --set-aside`");
+        }
+        if (choice == OtherHistory.Choice.TAKE && !obstacles(other, plans).isEmpty()) {
+            throw Fault.ACTION_PROHIBITED.because("a part of the other history cannot be taken. To take the rest, run `ferrohsm store resume --partly`");
+        }
+        for (TokenPlan plan : plans) {
+            if (plan.needsLogin() && login(plan, logins).isEmpty()) {
+                throw Fault.USER_NOT_LOGGED_IN.because("moving destroyed keys to the trash needs the user PIN of " + plan.title());
+            }
+        }
+    }
+}

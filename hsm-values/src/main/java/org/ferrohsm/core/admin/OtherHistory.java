@@ -1,0 +1,27 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.admin;
+
+import java.util.List;
+
+/**
+ * Another history of a store, and what {@code store resume} would do with it.
+ *
+ * @param id stands for what is shown here
+ * @param summary what has happened, and where that history is
+ * @param theirs the changes that only it has
+ * @param ours the changes that only this store has
+ * @param obstacles what cannot be taken, and why
+ * @param logins the slots whose user PIN is needed to take it
+ * @param canBeTaken whether any of it can be taken
+ */
+public record OtherHistory(String id, List<String> summary, List<String> theirs, List<String> ours, List<String> obstacles, List<Long> logins, boolean canBeTaken) {
+    /** What is done with it. */
+    public enum Choice {
+        /** All its changes are taken. That fails if there is an obstacle. */
+        TAKE,
+        /** What can be taken is, and the rest is set aside. */
+        TAKE_PART,
+        SET_ASIDE
+    }
+}
