@@ -57,6 +57,12 @@ final class World implements AutoCloseable {
     /** Whether the place or the anchor has had a fault, so that it may not show what a store has lost. */
     boolean hasLostEvidence;
 
+/** Whether a copy or a replaced machine may have changed something. */
+boolean hasHadOtherChanges;
+
+/** Whether the last {@code store resume} has lacked the votes that the runbook asks for, which then advises a restore. */
+boolean cannotResume;
+
     Site site;
 
     /** The node that the present step calls. */
@@ -130,8 +136,10 @@ final class World implements AutoCloseable {
                 truth.requireNoRequest(cause, opened);
                 progress.requireEnoughPeople();
             }
-            changes.compare(before, token, isByCall);
-            quorum.follow(before, token, isByCall);
+            boolean hasResumed = changes.hasResumed();
+changes.compare(before, token, isByCall);
+quorum.follow(before, token, isByCall && !hasResumed);
+if (hasResumed) { resumed(before, cause); }
             keys.compare(before, token, isByCall, cause);
             if (forgetsAtNextReading) {
                 keys.forget();
@@ -141,7 +149,14 @@ final class World implements AutoCloseable {
         return reading;
     }
 
-    /** Says that the store has changed without a call, as by a snapshot or by SQL. */
+    /** The checks go on demanding all that the other history had, unless the command has said that it drops something. */
+private void resumed(Inventory before, Outcome cause) {
+ before.notIn(token).forEach(key -> fail(Check.KEYS, "`store resume` erases a key", key.toString()));
+ if (cause.text().contains("was not taken")) { forget(); }
+ ballots.endAll();
+}
+
+/** Says that the store has changed without a call, as by a snapshot or by SQL. */
     void changedOutside() {
         isChangedOutside = true;
         observe(Outcome.DONE);
