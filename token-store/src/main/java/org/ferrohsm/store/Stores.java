@@ -30,6 +30,9 @@ public final class Stores {
         return url.startsWith("postgres://") || url.startsWith("postgresql://");
     }
 
+/** Whether the URL of a remote store has {@code accept-loss=true}, with which the store can only be backed up. */
+public static boolean acceptsLoss(String url) { return PostgresStore.acceptsLoss(url); }
+
     /**
      * Opens a store on this machine, making it if need be. {@code sqlite:PATH} takes PATH literally: nothing is decoded or
      * expanded. {@code memory:} is a new store each time.

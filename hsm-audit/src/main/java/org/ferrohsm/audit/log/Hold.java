@@ -16,7 +16,7 @@ import org.ferrohsm.audit.record.Actor;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.RequesterId;
-import org.ferrohsm.core.admin.NamedKeyOperations.Effect;
+import org.ferrohsm.audit.record.Impact;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 
@@ -86,7 +86,7 @@ public final class Hold {
             }
         } else {
             taken.issuers |= is(action, AuditAction.ISSUER_CHANGE);
-            taken.counts |= isCounted(event) || Effect.of(event) == Effect.APPROVED_USE;
+            taken.counts |= isCounted(event) || Impact.of(event) == Impact.APPROVED_USE;
         }
     }
 
@@ -95,7 +95,7 @@ public final class Hold {
     }
 
     private static boolean isCounted(AuditEvent event) {
-        return Effect.of(event) == Effect.COUNT && event.object() != null && event.stateRoot() != null;
+        return Impact.of(event) == Impact.COUNT && event.object() != null && event.stateRoot() != null;
     }
 
     public boolean isNone() {
@@ -138,7 +138,7 @@ public final class Hold {
     }
 
     private boolean admits(AuditEvent event) {
-        return switch (Effect.of(event)) {
+        return switch (Impact.of(event)) {
             // Pruning would remove the records by which the histories are compared.
             case NONE -> !event.is(AuditAction.LOG_SEGMENT) && !event.is(AuditAction.LOG_PRUNE);
             case USE, COUNT -> event.is(AuditAction.ENTRY_STATE) || admitsUse(event);

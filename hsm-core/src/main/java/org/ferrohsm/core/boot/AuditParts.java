@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
+import org.ferrohsm.core.backup.history.HistoryWatch;
+
 import java.time.Duration;
 import org.ferrohsm.audit.failure.FailureLog;
 import org.ferrohsm.audit.log.Anchoring;
@@ -27,7 +29,7 @@ record AuditParts(
         LogEntries entries,
         EventLog events,
         Duration checkpointInterval) {
-    /** Refuses a store that an anchor contradicts. */
+    
     static AuditParts open(HsmConfig config, LayeredStore store, AuditSettings settings, Engines engines) {
         AuditLog log = AuditLog.open(store, settings, store.longestHead());
         Anchoring anchoring = new Anchoring(
@@ -40,11 +42,9 @@ record AuditParts(
                         config.anchorSettings(engines, settings.clock())),
                 config.anchorSpool(),
                 config.anchorWhenAway());
-        anchoring.requireNewest();
+        
         Checkpoints checkpoints = new Checkpoints(store, log, settings, engines, anchoring);
-        if (!config.anchors().isBlank()) {
-            checkpoints.createKeys();
-        }
+        
         LogEntries entries = new LogEntries(settings.key(), settings.random());
         return new AuditParts(
                 log,
@@ -56,8 +56,14 @@ record AuditParts(
                 Duration.ofSeconds(config.values().number(ConfigKey.AUDIT_CHECKPOINT_SECONDS)));
     }
 
-    AuditWorker worker(FailureLog failures) {
-        return new AuditWorker(checkpoints, checkpointInterval, anchoring, log, leases, events, failures);
+    /** Compares the store with its places and anchors, before the first client is served. */
+void compare(HistoryWatch watch) {
+ watch.start();
+ anchoring.compareNewest();
+ if (!anchoring.senders().isEmpty()) { checkpoints.createKeys(); }
+}
+
+AuditWorker worker(HistoryWatch watch, FailureLog failures) { return new AuditWorker(watch::step, checkpoints, checkpointInterval, anchoring, log, leases, events, failures);
     }
 
     Pruning pruning(TokenStore store) {

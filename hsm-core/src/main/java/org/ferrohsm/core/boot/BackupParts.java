@@ -2,6 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
+import java.util.Objects;
+import org.ferrohsm.audit.log.LogHistory;
+import org.ferrohsm.core.backup.history.HistoryWatch;
+import org.ferrohsm.core.backup.restore.HistoryReader;
+import org.ferrohsm.store.Stores;
+import org.jspecify.annotations.Nullable;
+
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -27,7 +34,7 @@ final class BackupParts {
     private final LayeredStore store;
     private final SecureRandom random;
     private final List<Place> places;
-    private final ChangeNotes notes;
+    private final ChangeNotes notes; private @Nullable HistoryWatch watch;
 
     BackupParts(HsmConfig config, LayeredStore store, SecureRandom random) {
         this.config = config;
@@ -41,8 +48,7 @@ final class BackupParts {
 
     ContinuousBackups continuous(
             AuditParts auditing, SenderParts.Snapshots snapshots, Clock clock, LongSupplier nanos) {
-        return new ContinuousBackups(
-                new SenderParts(
+        SenderParts parts = new SenderParts(
                         new UncheckedStore(store),
                         store::keys,
                         notes,
@@ -56,10 +62,22 @@ final class BackupParts {
                         clock,
                         nanos,
                         random,
-                        config.failures()),
-                places,
-                origin());
-    }
+                        config.failures(), config.node(), this::watch);
+ContinuousBackups backups = new ContinuousBackups(parts, places, origin());
+LogHistory history = auditing.anchoring().history();
+watch = new HistoryWatch(parts, history, backups,
+ backups.configured().stream().map(place -> new HistoryReader(place, store::keys, config::unsealer, parts.staging())).toList(),
+ config.surroundings().scheduler().isPresent() ? Runnable::run : BackupParts::inThread,
+ config.isStoreRemote() && Stores.acceptsLoss(config.store()));
+history.observe(watch);
+return backups; }
+
+/** It exists once {@link #continuous} has returned. */
+HistoryWatch watch() { return Objects.requireNonNull(watch); }
+
+private static void inThread(Runnable work) {
+ Thread thread = new Thread(work, "ferrohsm-history"); thread.setDaemon(true); thread.start();
+}
 
     /** The configuration file that names the places, or would. Empty if a program's own options name them. */
     private String origin() {

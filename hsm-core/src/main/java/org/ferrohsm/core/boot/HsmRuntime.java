@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
+import org.ferrohsm.core.backup.history.HistoryWatch;
+import org.ferrohsm.core.maintenance.resume.ResumeService;
+
 import java.time.Clock;
 import java.util.List;
 import java.util.Set;
@@ -83,7 +86,7 @@ public final class HsmRuntime implements AutoCloseable {
         parts = new ServiceParts(config, computing, store, clock, nanos, policies);
         clientServices = new LazyClientServices(() -> parts.clientServices(this));
         protection = new ProtectionParts(this, parts.lifecycle.named(), clock);
-        worker = parts.auditing.worker(config.failures());
+        worker = parts.auditing.worker(parts.histories, config.failures());
         config.surroundings().scheduler().ifPresentOrElse(this::schedule, this::startThreads);
     }
 
@@ -360,7 +363,11 @@ public final class HsmRuntime implements AutoCloseable {
         return parts.continuous;
     }
 
-    public StorePolicyEnforcer pruningApprovals() {
+    public HistoryWatch histories() { return parts.histories; }
+
+public ResumeService resuming() { return parts.resuming; }
+
+public StorePolicyEnforcer pruningApprovals() {
         return parts.maintenance.pruning();
     }
 

@@ -2,6 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
+import org.ferrohsm.core.backup.history.HistoryWatch;
+import org.ferrohsm.core.maintenance.resume.ResumeParts;
+import org.ferrohsm.core.maintenance.resume.ResumeService;
+import org.ferrohsm.core.token.KeyBindings;
+import org.ferrohsm.core.token.TokenDescription;
+
 import java.io.OutputStream;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -82,7 +88,7 @@ import org.ferrohsm.store.api.StoreReader;
 /** The services of one store, wired by hand. */
 final class ServiceParts {
     final AuditParts auditing;
-    final ContinuousBackups continuous;
+    final ContinuousBackups continuous; final HistoryWatch histories; final ResumeService resuming;
     final Gate gate;
     final StateRoot stateRoot;
     final Coverage coverage;
@@ -131,7 +137,7 @@ final class ServiceParts {
         BackupParts backups = new BackupParts(config, store, random);
         auditing = AuditParts.open(config, store, config.auditSettings(root, clock, nanos, random), engines);
         continuous = backups.continuous(auditing, this::snapshot, clock, nanos);
-        AuditLog audit = auditing.log();
+        histories = backups.watch(); auditing.compare(histories); AuditLog audit = auditing.log();
         leases = auditing.leases();
         time = new GovernanceTime(clock, nanos, Host.boot());
         Ledger ledger = new Ledger(root, audit, time, random);
@@ -230,7 +236,8 @@ final class ServiceParts {
         messages = new MessageService(gate, nonces);
         messageSigning = new MessageSigningService(gate, signing);
         health = new HealthService(unchecked, directory, stateRoot, coverage);
-        maintenance = MaintenanceParts.of(config, store, tokens, governed, auditing, continuous, clock, nanos, random);
+        resuming = new ResumeService(new ResumeParts(transactions, histories, auditing.anchoring(), auditing.checkpoints(), governed, coverage, stateRoot, directory, keyStates,
+new KeyBindings(root, random), row -> TokenDescription.open(row, root), clock)); maintenance = MaintenanceParts.of(config, store, tokens, governed, auditing, continuous, clock, nanos, random);
     }
 
     private BackupFile.Written snapshot(StoreReader tx, OutputStream out, Progress progress) {

@@ -29,7 +29,7 @@ public record FindingList(HsmRuntime runtime, Application application) {
             SpaceFindings::of,
             BackupFindings::of,
             AuditFindings::size,
-            AuditFindings::anchors,
+            AuditFindings::anchors, HistoryFindings::of,
             AuditFindings::running,
             MaintenanceFindings::of,
             ServiceFindings::of,

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.admin;
 
+import org.ferrohsm.core.fault.Fault;
+
 import java.util.List;
 
 /**
@@ -22,6 +24,11 @@ public record OtherHistory(String id, List<String> summary, List<String> theirs,
         TAKE,
         /** What can be taken is, and the rest is set aside. */
         TAKE_PART,
-        SET_ASIDE
-    }
+        SET_ASIDE;
+
+/** Fails unless this can be done with such a history. */
+public void requirePossible(boolean canBeTaken, List<String> obstacles) {
+ if (this != SET_ASIDE && !canBeTaken) { throw Fault.ACTION_PROHIBITED.because("nothing of the other history can be taken. To go on without it, run `ferrohsm store resume --set-aside`"); }
+ if (this == TAKE && !obstacles.isEmpty()) { throw Fault.ACTION_PROHIBITED.because("a part of the other history cannot be taken. To take the rest, run `ferrohsm store resume --partly`"); }
+} }
 }

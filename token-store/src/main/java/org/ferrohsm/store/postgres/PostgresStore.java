@@ -82,7 +82,9 @@ public final class PostgresStore implements TokenStore {
         return new PostgresStore(PostgresUrl.parse(url), node);
     }
 
-    @Override
+    public static boolean acceptsLoss(String url) { return PostgresUrl.parse(url).acceptsLoss(); }
+
+@Override
     public long revision() {
         requireOpen();
         StoreReader outer = transaction.current();

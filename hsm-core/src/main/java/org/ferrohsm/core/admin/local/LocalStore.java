@@ -105,9 +105,9 @@ record LocalStore(LocalAdministration hsm) implements StoreOperations {
  hsm.application().caller().requireOwner("compare the store with its history");
  return hsm.runtime().resuming().describe(); }
 
-@Override public void resume(String history, OtherHistory.Choice choice, List<Long> sessions) {
+@Override public boolean resume(String history, OtherHistory.Choice choice, List<Long> sessions) {
  hsm.application().caller().requireOwner("resume the store");
- hsm.runtime().resuming().resume(Gate.requester(hsm.application()), history, choice, sessions.stream().map(hsm::session).map(Session::access).toList()); }
+ hsm.runtime().resuming().resume(Gate.requester(hsm.application()), history, choice, sessions.stream().map(hsm::session).map(Session::access).toList()); return !hsm.runtime().auditLog().hold().isNone(); }
 
 @Override
     public long createBackup() {

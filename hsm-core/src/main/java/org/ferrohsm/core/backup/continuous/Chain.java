@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.continuous;
 
+import org.ferrohsm.audit.log.LogPoint;
+import org.ferrohsm.core.backup.ChainEnd;
+
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -54,7 +57,9 @@ record Chain(Start start, End end) implements StateEntries.Encodable {
         return start.file.prefix();
     }
 
-    boolean isSame(Chain other) {
+    ChainEnd asEnd() { return new ChainEnd(start.file.log() + "/" + start.file.chain(), end.number, new LogPoint(end.records, end.leaf.hex()), true); }
+
+boolean isSame(Chain other) {
         return start.file.equals(other.start.file);
     }
 

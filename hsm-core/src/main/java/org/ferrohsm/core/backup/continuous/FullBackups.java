@@ -2,6 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.continuous;
 
+import org.ferrohsm.core.backup.ChainEnd;
+import org.ferrohsm.core.backup.Lineage;
+import org.ferrohsm.core.backup.restore.Baseline;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.FilterInputStream;
@@ -52,7 +56,7 @@ final class FullBackups implements AutoCloseable {
     private final ChainCheck check;
     private volatile @Nullable Staged staged;
 
-    private record Staged(FileChannel file, Chain chain) {}
+    private record Staged(FileChannel file, Chain chain, byte[] lineage) {}
 
     private record Snapshot(BackupFile.Written written, AuditHead head, Journal journal, RootEntry root, long millis) {}
 
@@ -82,7 +86,7 @@ final class FullBackups implements AutoCloseable {
             backup = stage(why, progress);
             staged = backup;
         }
-        rows.beginning(backup.chain);
+        rows.beginning(backup.chain); place.add(backup.chain.prefix() + Lineage.FILE, backup.lineage);
         place.add(backup.chain.file(0).name(), keptOpen(Channels.newInputStream(backup.file.position(0))));
         rows.begun(backup.chain);
         close();
@@ -100,7 +104,7 @@ final class FullBackups implements AutoCloseable {
     private boolean isUsable(Chain offered, @Nullable Chain current) {
         long age = parts.clock().millis() - offered.start().millis();
         return Math.abs(age) < OFFERED.toMillis()
-                && (current == null
+                && parts.store().read(offered.end()::isIn) && (current == null
                         || current.start().millis() < offered.start().millis());
     }
 
@@ -138,7 +142,12 @@ final class FullBackups implements AutoCloseable {
                     StandardOpenOption.WRITE,
                     StandardOpenOption.DELETE_ON_CLOSE);
             unused = file;
-            Staged backup = new Staged(file, write(file, why, progress));
+            // This comes first, so that the backup has all that its lineage names.
+Baseline before = parts.histories().get().baseline();
+Chain chain = write(file, why, progress);
+ChainEnd first = chain.asEnd();
+Lineage lineage = new Lineage(first.chain(), parts.node(), chain.start().millis(), first.point(), chain.start().root().bytes(), before.origin(), List.copyOf(before.known().values()));
+Staged backup = new Staged(file, chain, lineage.seal(parts.keys().get().first()));
             unused = null;
             return backup;
         } catch (IOException | UncheckedIOException e) {

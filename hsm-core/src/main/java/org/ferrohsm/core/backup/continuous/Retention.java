@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.continuous;
 
+import org.ferrohsm.core.backup.ChainEnd;
+import org.ferrohsm.core.backup.Lineage;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,8 +32,6 @@ final class Retention {
 
     private static final Duration YOUNG = Duration.ofHours(1);
 
-    /** The file beside a full backup that names the chain's parent. Chains of earlier releases have none. */
-    private static final String LINEAGE = "lineage";
 
     private final SenderParts parts;
     private final Place place;
@@ -122,7 +123,8 @@ final class Retention {
             boolean tries = alwaysTries || due.stream().anyMatch(old -> old.endedMillis() != 0);
             boolean mayDelete = !tries
                     || ((alwaysTries || !replacesFailedChain(current, now)) && passesTrial(current, now, beforeEach));
-            clean(mayDelete ? due : List.of(), current, hasOldShares, beforeEach);
+            // Taking another history needs the chains from before it.
+clean(mayDelete && parts.audit().hold().isNone() ? due : List.of(), current, hasOldShares, beforeEach);
             rows.updateWith(current, (tx, state) -> state.failedTrial = mayDelete ? "" : state.failedTrial);
         }
         String kept = keptForSeals;
@@ -223,9 +225,8 @@ final class Retention {
     /** Deletes from the end, so what an interruption or a lock leaves is still a chain. */
     private void delete(Chain chain, Runnable beforeEach) throws IOException {
         List<ChainFile> files = files(chain);
-        // A process may have added one more file, and ended before it could note that.
-        boolean isForeign =
-                !files.isEmpty() && files.get(0).number() > chain.end().number() + 1;
+        // A process may have added a file, and ended before it could note that. Only a comparison tells that from a copy's file.
+boolean isForeign = !files.isEmpty() && files.get(0).number() > chain.end().number() && !isOwn(files.get(0));
         try {
             for (ChainFile file : isForeign ? List.<ChainFile>of() : files) {
                 beforeEach.run();
@@ -233,7 +234,7 @@ final class Retention {
             }
             if (!isForeign) {
                 place.delete(chain.prefix() + DamageMarks.NAME);
-                place.delete(chain.prefix() + LINEAGE);
+                place.delete(chain.prefix() + Lineage.FILE);
             }
         } catch (PlaceException e) {
             if (e.kind() == PlaceException.Kind.LOCKED) {
@@ -248,4 +249,9 @@ final class Retention {
             }
         });
     }
+
+private boolean isOwn(ChainFile file) {
+ ChainEnd known = parts.histories().get().baseline().known().get(file.log() + "/" + file.chain());
+ return known != null && known.isOwn() && known.number() >= file.number();
+}
 }

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.continuous;
 
+import org.ferrohsm.core.backup.restore.Baseline;
+
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -44,7 +46,16 @@ public record SenderParts(
         Clock clock,
         LongSupplier nanos,
         SecureRandom random,
-        FailureLog failures) {
+        FailureLog failures, String node, Supplier<Histories> histories) {
+/** Knows the store's other histories. */
+public interface Histories {
+ /** What a new chain continues. */
+ Baseline baseline();
+
+ /** Says that another store has continued one of this one's chains. */
+ void lookSoon();
+}
+
     /** Checks the rows of a snapshot against the log, and writes a backup of them without its manifest. */
     @FunctionalInterface
     public interface Snapshots {

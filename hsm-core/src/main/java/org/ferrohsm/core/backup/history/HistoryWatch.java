@@ -44,7 +44,7 @@ import org.ferrohsm.store.api.StoreWriter;
  *
  * <p>Nothing here may be called in a transaction, and no client's call waits for its lock.
  */
-public final class HistoryWatch implements LogHistory.Observer {
+public final class HistoryWatch implements LogHistory.Observer, SenderParts.Histories {
     private static final Duration LOOK_EVERY = Duration.ofMinutes(1);
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
@@ -128,7 +128,7 @@ public final class HistoryWatch implements LogHistory.Observer {
         }
     }
 
-    /** Has the next step read the places. */
+    @Override
     public void lookSoon() {
         nextLook = parts.nanos().getAsLong();
     }
@@ -337,7 +337,7 @@ public final class HistoryWatch implements LogHistory.Observer {
         judge();
     }
 
-    /** What this history has accounted for, which a new chain names. */
+    @Override
     public Baseline baseline() {
         return rows.baseline();
     }

@@ -101,7 +101,10 @@ final class ChainFetcher {
         }
     }
 
-    private BackupFile openBackup(SealKeySource seals) throws DamagedChainException {
+    /** Fetches and opens the full backup alone. */
+BackupFile backup(SealKeySource seals) throws IOException, DamagedChainException { manifest(); return openBackup(seals); }
+
+private BackupFile openBackup(SealKeySource seals) throws DamagedChainException {
         try {
             return BackupFile.open(source(), seals);
         } catch (HsmException e) {

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.restore;
 
+import java.util.function.Consumer;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -126,7 +128,7 @@ final class ChainRecords {
         try (ScratchFolder folder = new ScratchFolder(scratch.get());
                 BackupFile backup = new ChainFetcher(chain, folder.path(), (done, total) -> {}).backup(seals.get())) {
             backup.rows(RowSink.NONE);
-            Stretch records = lastOf(backup.log(), isShared);
+            Stretch records = lastOf(backup.log(), isShared, row -> {});
             if (!chain.first().log().equals(backup.log().claimedLog())) {
                 throw Fault.DATA_INVALID.because("the backup " + chain.describe(0) + " belongs to another log");
             }
@@ -135,11 +137,10 @@ final class ChainRecords {
     }
 
     /** The end of a log: at most {@link Stretch#MOST} records, and few that are shared. */
-    static Stretch lastOf(AuditSource log, Predicate<Stretch> isShared) {
-        Deque<Stretch> pages = new ArrayDeque<>(List.of(Stretch.empty(LogPoint.START, "", 0)));
+    static Stretch lastOf(AuditSource log, Predicate<Stretch> isShared, Consumer<AuditRow> visitor) { Deque<Stretch> pages = new ArrayDeque<>(List.of(Stretch.empty(LogPoint.START, "", 0)));
         List<AuditRow> rows = new ArrayList<>();
         for (AuditRow row = log.next(); row != null; ) {
-            rows.add(row);
+            rows.add(row); visitor.accept(row);
             row = log.next();
             if (row == null || rows.size() == PAGE) {
                 Stretch page = Stretch.of(rows);

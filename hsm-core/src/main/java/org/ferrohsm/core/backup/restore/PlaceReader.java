@@ -2,6 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.restore;
 
+import java.util.HashSet;
+import java.util.Set;
+import org.ferrohsm.core.backup.Lineage;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -47,8 +51,7 @@ public final class PlaceReader {
     public record Chosen(
             ChainCopy copy, List<String> leftOut, long lastInPlace, List<String> warnings, Optional<LaterChanges> later) {}
 
-    /** A record that another chain has. */
-    private record Witness(ListedChain chain, long number, byte[] leaf) {}
+    
 
     private final Place place;
     private final SealKeySource seals;
@@ -72,21 +75,29 @@ public final class PlaceReader {
      */
     public Chosen fetch(Selection selection) {
         try {
-            List<ListedChain> chains = oldestFirst(chains(selection.log()));
-            List<String> leftOut = new ArrayList<>();
-            ChainCopy best = furthest(chains, selection, leftOut);
-            requireOneHistory(chains, best);
-            long last = Math.max(best.last().number(), lastClaimed(chains));
-            return new Chosen(best, leftOut, last, warnings(chains, best, selection.until(), leftOut), Optional.empty());
-        } catch (PlaceException e) {
-            Fault fault = e.kind() == PlaceException.Kind.NOT_SET_UP ? Fault.ARGUMENTS_BAD : Fault.DEVICE_ERROR;
+            List<ListedChain> all = ListedChain.all(place, "");
+List<ListedChain> named = named(all, selection.log());
+List<ListedChain> chains = ofNewestLog(named, selection.until());
+Chosen best;
+try { best = choose(chains, selection); } catch (HsmException e) {
+ throw chains.size() == named.size() ? e : e.fault().because(e.getMessage() + ". Also, " + severalLogs(named), e); }
+return all.size() == 1 ? best : onlyHistory(all, named, best, selection);
+} catch (PlaceException e) { Fault fault = e.kind() == PlaceException.Kind.NOT_SET_UP ? Fault.ARGUMENTS_BAD : Fault.DEVICE_ERROR;
             throw fault.because(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw Fault.DEVICE_ERROR.because("cannot read the place " + place.name() + ": " + e.getMessage(), e);
         }
     }
 
-    private List<String> warnings(List<ListedChain> chains, ChainCopy best, Until until, List<String> leftOut)
+    private Chosen choose(List<ListedChain> among, Selection selection) throws IOException {
+ List<ListedChain> chains = oldestFirst(among);
+ List<String> leftOut = new ArrayList<>();
+ ChainCopy best = furthest(chains, selection, leftOut);
+ long last = Math.max(best.last().number(), lastClaimed(chains));
+ return new Chosen(best, leftOut, last, warnings(chains, best, selection.until(), leftOut), Optional.empty());
+}
+
+private List<String> warnings(List<ListedChain> chains, ChainCopy best, Until until, List<String> leftOut)
             throws IOException {
         List<String> warnings = new ArrayList<>();
         List<String> unreadable = chains.stream()
@@ -168,8 +179,7 @@ public final class PlaceReader {
         return end - 1;
     }
 
-    private List<ListedChain> chains(String named) throws IOException {
-        List<ListedChain> all = ListedChain.all(place, "");
+    private List<ListedChain> named(List<ListedChain> all, String named) throws IOException {
         if (all.isEmpty()) {
             throw Fault.ARGUMENTS_BAD.because("the place " + place.name() + " has no backup");
         }
@@ -181,13 +191,19 @@ public final class PlaceReader {
             throw Fault.ARGUMENTS_BAD.because(
                     "the place " + place.name() + " has no backup of " + named + ", only of " + logs(all));
         }
-        if (chains.stream().map(chain -> chain.first().log()).distinct().count() > 1) {
-            throw Fault.ARGUMENTS_BAD.because("the place " + place.name()
-                    + " has backups of several logs, from other stores or from before a restore: choose one with --log. They are "
-                    + logs(chains));
-        }
-        return chains;
-    }
+        return chains; }
+
+/** Leaves out the logs that a restore has replaced. {@link #onlyHistory} checks those claims once a seal has opened. */
+private List<ListedChain> ofNewestLog(List<ListedChain> chains, Until until) throws IOException {
+ Set<UUID> logs = chains.stream().map(chain -> chain.first().log()).collect(Collectors.toCollection(HashSet::new));
+ if (logs.size() > 1 && until.equals(Until.END)) { logs.removeAll(Rivals.replacedLogs(place, Lineage::claimedBy)); }
+ if (logs.size() != 1) { throw Fault.ARGUMENTS_BAD.because(severalLogs(chains)); }
+ return chains.stream().filter(chain -> logs.contains(chain.first().log())).toList();
+}
+
+private String severalLogs(List<ListedChain> chains) throws IOException {
+ return "the place " + place.name() + " has backups of several logs, from other stores or from before a restore: choose one with --log. They are " + logs(chains);
+}
 
     private static String logs(List<ListedChain> chains) throws IOException {
         Map<UUID, ListedChain> newest = new LinkedHashMap<>();
@@ -313,62 +329,41 @@ public final class PlaceReader {
         }
     }
 
-    /** A store that was cloned or rewound goes on with the same log, and then neither of its chains has all keys. */
-    private void requireOneHistory(List<ListedChain> chains, ChainCopy best) throws IOException {
-        if (chains.size() == 1) {
-            return;
-        }
-        try (OpenChain open = new OpenChain(best, seals);
-                RootKeys keys = open.keys()) {
-            List<Witness> witnesses = new ArrayList<>();
-            for (ListedChain chain : chains) {
-                if (!chain.name().equals(best.name())) {
-                    witnesses.addAll(
-                            witnesses(chain, keys.current(), best.last().number()));
-                }
-            }
-            Map<Long, List<Witness>> byNumber = witnesses.stream().collect(Collectors.groupingBy(Witness::number));
-            AuditSource log = open.log();
-            for (AuditRow row = log.next(); row != null; row = log.next()) {
-                for (Witness witness : byNumber.getOrDefault(row.seq(), List.of())) {
-                    if (!Arrays.equals(witness.leaf, TreeHash.leaf(row.record()))) {
-                        throw forked(best, witness);
-                    }
-                }
-            }
-        }
-    }
 
-    /** The latest record of a chain that is not after {@code reached}, as far as these keys can tell. */
-    private List<Witness> witnesses(ListedChain chain, RootKey root, long reached) throws IOException {
-        if (chain.lastNumber() == 0) {
-            return recordOfBackup(chain).stream()
-                    .map(record -> new Witness(chain, record.seq(), TreeHash.leaf(record.encode())))
-                    .toList();
-        }
-        long number = chain.lastBeginningBy(reached);
-        if (number == 0) {
-            return List.of();
-        }
-        try {
-            Increment increment = Increment.open(chain.increment(number), chain.describe(number), root);
-            AuditHead head = AuditHead.parse(increment.head());
-            List<Witness> found = new ArrayList<>(List.of(new Witness(chain, head.count() - 1, head.last())));
-            increment.records().stream()
-                    .filter(row -> row.seq() == reached)
-                    .forEach(row -> found.add(new Witness(chain, reached, TreeHash.leaf(row.record()))));
-            return found;
-        } catch (HsmException e) {
-            // It is under another root key, or is damaged or unreadable. Nothing of it is restored.
-            return List.of();
-        }
-    }
+/** The longest history need not be the newest: a shorter one may have taken its changes, or set them aside. */
+private Chosen onlyHistory(List<ListedChain> all, List<ListedChain> named, Chosen longest, Selection selection) throws IOException {
+ UUID log = longest.copy.manifest().record().log();
+ Rivals rivals = rivals(all, longest.copy);
+ if (named.stream().map(chain -> chain.first().log()).anyMatch(other -> !other.equals(log) && !rivals.replaced().contains(other))) {
+  throw Fault.ARGUMENTS_BAD.because(severalLogs(named)); }
+ if (rivals.among(named).isEmpty()) { return warned(longest, rivals); }
+ String own = "written by the node " + longest.copy.manifest().record().node() + " until " + longest.copy.last().time();
+ for (String name : rivals.among(named)) {
+  fetchers.remove(name);
+  try {
+   Chosen other = choose(named.stream().filter(chain -> chain.name().equals(name)).toList(), selection);
+   Rivals its = rivals(all, other.copy);
+   if (its.among(named).isEmpty() && its.accounted().contains(longest.copy.name())) { return warned(other, its); }
+   own = its.open().getOrDefault(longest.copy.name(), own);
+  } catch (HsmException e) {
+   // It stays a choice, and whoever makes it is told why it fails.
+  }
+ }
+ throw Fault.ARGUMENTS_BAD.because("the place " + place.name() + " has two histories: the store was copied or put back, and each may have keys that the other lacks. Choose with --log "
+  + longest.copy.name() + " (" + own + ")" + rivals.among(named).stream().map(name -> " or --log " + name + " (" + rivals.open().get(name) + ")").collect(Collectors.joining()));
+}
 
-    private HsmException forked(ChainCopy best, Witness other) throws IOException {
-        return Fault.ARGUMENTS_BAD.because("the place " + place.name()
-                + " has two histories of one log, which differ in record " + other.number
-                + ": the store was copied or put back, and each may have keys that the other lacks. Choose with --log "
-                + best.name() + " (up to " + best.last().time() + ") or --log " + other.chain.name() + " ("
-                + other.chain.lastWritten() + ")");
-    }
+private Rivals rivals(List<ListedChain> all, ChainCopy copy) throws IOException {
+ return Rivals.of(place, copy, seals, scratch, name -> {
+  for (ListedChain chain : all) { if (chain.name().equals(name)) { return recordOfBackup(chain); } }
+  return Optional.empty();
+ });
+}
+
+private Chosen warned(Chosen chosen, Rivals rivals) {
+ List<String> warnings = new ArrayList<>(chosen.warnings);
+ warnings.addAll(rivals.passedOver());
+ rivals.open().forEach((name, what) -> warnings.add("the chain " + name + " has another history (" + what + "), which is not restored"));
+ return new Chosen(chosen.copy, chosen.leftOut, chosen.lastInPlace, warnings, chosen.later);
+}
 }

@@ -17,7 +17,7 @@ import org.ferrohsm.audit.log.Segments;
 import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.audit.tlog.Frontier;
 import org.ferrohsm.audit.tlog.TreeHash;
-import org.ferrohsm.core.admin.NamedKeyOperations.Effect;
+import org.ferrohsm.audit.record.Impact;
 import org.ferrohsm.store.api.AuditRow;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +57,7 @@ public record Stretch(LogPoint start, @Nullable Frontier tree, byte[] leaves, Li
                 leaves.writeBytes(leaf);
                 node = record.node();
                 millis = record.wallMillis();
-                if (Effect.of(record.event()).isChange()) {
+                if (Impact.of(record.event()).isChange()) {
                     changes.add(record);
                 }
             }

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.audit.search.LoneRecord;
-import org.ferrohsm.core.admin.NamedKeyOperations.Effect;
+import org.ferrohsm.audit.record.Impact;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** Puts the changes of one history into words. */
@@ -25,7 +25,7 @@ final class ChangeList {
 
     /** Whether people are shown a record. Counts, requests and votes are only counted. */
     static boolean isShown(AuditRecord record) {
-        return Effect.of(record.event()).compareTo(Effect.APPROVED_USE) >= 0;
+        return Impact.of(record.event()).compareTo(Impact.APPROVED_USE) >= 0;
     }
 
     static String sentence(AuditRecord record) {

@@ -18,13 +18,13 @@ import org.ferrohsm.audit.log.LogPoint;
 import org.ferrohsm.audit.log.TokenSummary;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditRecord;
-import org.ferrohsm.core.admin.NamedKeyOperations.Effect;
+import org.ferrohsm.audit.record.Impact;
 import org.ferrohsm.core.backup.restore.Baseline;
 import org.ferrohsm.core.backup.restore.Branch;
 import org.ferrohsm.core.backup.restore.ChainStates;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.text.Trace;
+import org.ferrohsm.core.backup.history.Trace;
 import org.ferrohsm.core.token.Sides;
 import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.store.api.StoreReader;
@@ -81,7 +81,7 @@ final class Comparison {
     /** A file rarely ends exactly at the fork. An earlier one is as good if no key or right has changed in between. */
     private boolean isBase(Branch other, LogPoint point) {
         return point.equals(other.since()) || (isFirstFork(other) && parts.store().read(tx -> changesAfter(tx, point))
-            .filter(changes -> changes.stream().noneMatch(record -> record.seq() < other.from().count() && Effect.of(record.event()).isLasting())).isPresent());
+            .filter(changes -> changes.stream().noneMatch(record -> record.seq() < other.from().count() && Impact.of(record.event()).isLasting())).isPresent());
     }
 
     private static boolean isFirstFork(Branch other) {
@@ -92,7 +92,7 @@ final class Comparison {
     private Optional<List<AuditRecord>> changesAfter(StoreReader tx, LogPoint point) {
         List<AuditRecord> changes = new ArrayList<>();
         return history.readAfter(tx, point, record -> {
-            if (Effect.of(record.event()).isChange()) {
+            if (Impact.of(record.event()).isChange()) {
                 changes.add(record);
             }
         }) ? Optional.of(changes) : Optional.empty();
@@ -148,7 +148,7 @@ final class Comparison {
     }
 
     private static boolean isUntouched(UUID token, List<AuditRecord> changes) {
-        return changes.stream().map(AuditRecord::event).noneMatch(event -> token.equals(event.token()) && Effect.of(event).isLasting());
+        return changes.stream().map(AuditRecord::event).noneMatch(event -> token.equals(event.token()) && Impact.of(event).isLasting());
     }
 
     private static <T> T reading(Optional<TokenStore> rows, Function<Optional<StoreReader>, T> work) {

@@ -13,7 +13,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.Requester;
 import org.ferrohsm.core.governance.Resumption;
 import org.ferrohsm.core.governance.StorePolicyEnforcer;
-import org.ferrohsm.core.text.Trace;
+import org.ferrohsm.core.backup.history.Trace;
 import org.ferrohsm.core.token.Role;
 import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.crypto.engine.RunningCall;
@@ -100,12 +100,7 @@ public record ResumeService(ResumeParts parts) {
     }
 
     private static void requirePossible(Comparison other, List<TokenPlan> plans, OtherHistory.Choice choice, List<TokenAccess> logins) {
-        if (choice != OtherHistory.Choice.SET_ASIDE && !other.canBeTaken()) {
-            throw Fault.ACTION_PROHIBITED.because("nothing of the other history can be taken. To go on without it, run `ferrohsm store resume --set-aside`");
-        }
-        if (choice == OtherHistory.Choice.TAKE && !obstacles(other, plans).isEmpty()) {
-            throw Fault.ACTION_PROHIBITED.because("a part of the other history cannot be taken. To take the rest, run `ferrohsm store resume --partly`");
-        }
+        choice.requirePossible(other.canBeTaken(), obstacles(other, plans));
         for (TokenPlan plan : plans) {
             if (plan.needsLogin() && login(plan, logins).isEmpty()) {
                 throw Fault.USER_NOT_LOGGED_IN.because("moving destroyed keys to the trash needs the user PIN of " + plan.title());

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.AuditRecord;
-import org.ferrohsm.core.admin.NamedKeyOperations.Effect;
+import org.ferrohsm.audit.record.Impact;
 import org.ferrohsm.core.governance.BookMerge;
 import org.ferrohsm.core.governance.Requester;
 import org.ferrohsm.core.governance.Resumption;
@@ -133,7 +133,7 @@ final class TokenPlan {
     /** Taking suspensions, ends of credentials and counts allows nothing, so it needs no votes. */
     boolean needsVotes() {
         return exists && isConcerned() && (!takes || !obstacles.isEmpty() || !comparison.isComplete() || !comparison.isUnderOwnRoot()
-            || changes.stream().map(AuditRecord::event).anyMatch(event -> Effect.of(event) == Effect.CHANGE || event.detail().containsKey("break-glass")));
+            || changes.stream().map(AuditRecord::event).anyMatch(event -> Impact.of(event) == Impact.CHANGE || event.detail().containsKey("break-glass")));
     }
 
     /** Whether the other history has a policy or people that this one does not get. */

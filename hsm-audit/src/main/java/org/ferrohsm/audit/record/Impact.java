@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a store loses if it loses a record, from the least to the most. An action that is not listed here is a change. */
-public enum Effect {
+public enum Impact {
     /** Only the record itself, as of a refusal, a login or the log's own work. */
     NONE,
     /** Only the record that a key was used. */
@@ -25,7 +25,7 @@ public enum Effect {
     STOP,
     CHANGE;
 
-    private static final Map<String, Effect> OF_ACTION = Stream.of(
+    private static final Map<String, Impact> OF_ACTION = Stream.of(
             row(NONE, "LOG_CREATE LOG_START LOG_SEGMENT LOG_PRUNE LOG_FORK TOKEN_STATE CLOCK_SET SELF_TEST TALLY"),
             row(NONE, "CHECKPOINT CHECKPOINT_KEY ANCHOR_AWAY ANCHOR_BACK BACKUP BACKUP_PLACE EVIDENCE UNSEAL"),
             row(NONE, "LOGIN LOGOUT KEY_USE_CLOSE MODULE_DECISION CLIENT_CALL CLIENT_TRACE COSIGNER_FAULT"),
@@ -42,19 +42,19 @@ public enum Effect {
             "OBJECT_CREATE OBJECT_COPY OBJECT_DESTROY KEY_GENERATE KEY_DERIVE KEY_UNWRAP KEY_ENCAPSULATE KEY_DECAPSULATE")
             .collect(Collectors.toUnmodifiableSet());
 
-    private static Stream<Map.Entry<String, Effect>> row(Effect effect, String actions) {
-        return names(actions).map(name -> Map.entry(name, effect));
+    private static Stream<Map.Entry<String, Impact>> row(Impact impact, String actions) {
+        return names(actions).map(name -> Map.entry(name, impact));
     }
 
     private static Stream<String> names(String actions) {
         return Stream.of(actions.split(" ", -1)).map(name -> AuditAction.valueOf(name).name());
     }
 
-    public static Effect of(AuditEvent event) {
+    public static Impact of(AuditEvent event) {
         if (!event.result().equals(AuditEvent.OK)) {
             return NONE;
         }
-        Effect listed = isOfSessionObject(event) ? USE : OF_ACTION.getOrDefault(event.operation(), CHANGE);
+        Impact listed = isOfSessionObject(event) ? USE : OF_ACTION.getOrDefault(event.operation(), CHANGE);
         if (listed == CHANGE) {
             return isStop(event) ? STOP : event.text("bound-by").isPresent() ? COUNT : CHANGE;
         }
