@@ -187,7 +187,7 @@ class FileAndGitAnchorTest {
             String junk = "ferrohsm/audit/" + log.log.id() + "\n999999\n"
                     + note.replaceFirst("\n[0-9]+\n", "\n999999\n") + note.substring(0, 1001);
             Files.writeString(file, junk);
-            log.anchoring.requireNewest();
+            log.anchoring.compareNewest();
             log.deliver();
             assertEquals(junk + "\n\n" + note + "\n", Files.readString(file));
             Files.write(file, new byte[100_000], StandardOpenOption.APPEND);

@@ -103,7 +103,7 @@ public final class SteppedNode implements AutoCloseable {
 
     /** Does one second's work for the log and its anchors. */
     public void stepAudit() {
-        parts.auditing.worker(new RecordingFailureLog(logged)).step();
+        parts.auditing.worker(parts.histories, new RecordingFailureLog(logged)).step();
     }
 
     /** Overwrites an entry of the store, and returns what it had. */
