@@ -3,6 +3,7 @@
 package org.ferrohsm.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import java.io.IOException;
@@ -11,8 +12,11 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
 import org.ferrohsm.cli.Operator.Outcome;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.token.PinGuard;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,6 +89,91 @@ class StoreSalvageTest extends LineTest {
         sql("UPDATE audit SET record = x'00' WHERE seq = 3");
 
         assertContains(salvage(ExitCode.DAMAGED).err(), "would free its keys from their rules");
+    }
+
+    @Test
+    void a_log_without_its_last_record_is_the_first_error_and_costs_no_tries() throws SQLException {
+        run(ExitCode.OK, "backup create %checkpointed");
+        sql("DELETE FROM audit WHERE seq = (SELECT max(seq) FROM audit)");
+        assertContains(firstError(), "does not end where its head says");
+        for (int i = 0; i <= PinGuard.DEFAULT_LIMIT; i++) {
+            user(ExitCode.DAMAGED, SIGN);
+        }
+
+        salvage(ExitCode.OK);
+        assertUsable();
+    }
+
+    @Test
+    void the_doctor_names_a_damaged_record_before_the_last_checkpoint() throws SQLException {
+        run(ExitCode.OK, "backup create %checkpointed");
+        sql("UPDATE audit SET record = x'00' WHERE seq = 3");
+
+        assertContains(firstError(), "record 3 has been changed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE token SET sealed = x'00' WHERE slot = 1",
+                "DELETE FROM token WHERE slot = 1",
+                "DELETE FROM entry WHERE name = 'pins' AND scope = (SELECT id FROM token WHERE slot = 1)"
+            })
+    void an_unusable_token_replaces_no_backup_and_is_left_out_only_on_request(String damage) throws SQLException {
+        operator.hasToken("second");
+        sql(damage);
+        assertContains(firstError(), "token");
+        assertContains(run(ExitCode.DAMAGED, "backup create %refused").err(), "damaged-store.md");
+        assertContains(salvage(ExitCode.DAMAGED).err(), "--partial");
+
+        assertContains(
+                run(ExitCode.OK, "store salvage --partial sqlite:" + folder.resolve("salvaged.db")).out(),
+                "It has been left out");
+        assertUsable();
+    }
+
+    @Test
+    void a_damaged_record_of_a_value_stops_no_backup_and_frees_no_key() throws SQLException {
+        user("key generate --type aes:256 --label stopped");
+        copy("stopped", "copy");
+        user("key suspend stopped --yes");
+        user("key generate --type aes:256 --label leaked");
+        user("key compromise leaked --yes");
+        List<String> before = keys("");
+        sql("UPDATE entry SET value = x'00' WHERE name LIKE 'key/%'");
+        assertContains(firstError(), "entry key/");
+        run(ExitCode.OK, "backup create %accepted");
+
+        assertContains(salvage(ExitCode.OK).out(), "are suspended");
+        assertEquals(before, keys(salvaged()));
+        user("key resume stopped --yes" + salvaged());
+        assertContains(keys(salvaged()).toString(), "stopped active");
+        assertUsable();
+    }
+
+    @Test
+    void a_change_does_not_hide_that_a_token_without_a_policy_has_lost_a_key() throws SQLException {
+        sql("INSERT INTO entry SELECT scope, 'older', value FROM entry WHERE name = 'state'");
+        user("key generate --type aes:256 --label lost");
+        sql("DELETE FROM object WHERE position = (SELECT max(position) FROM object)");
+        sql("DELETE FROM entry WHERE name = 'state'");
+        sql("UPDATE entry SET name = 'state' WHERE name = 'older'");
+
+        user(ExitCode.DAMAGED, "key generate --type aes:256 --label lost");
+        assertContains(firstError(), "the state of its objects");
+        user(SIGN);
+    }
+
+    /** What the doctor says first of a store that it does not also call good. */
+    private String firstError() {
+        List<String> errors = new ArrayList<>();
+        operator.runs("doctor", "--json").json().forEach(finding -> {
+            assertFalse(finding.toString().matches(".*, \\d+ tokens.*"), finding.toString());
+            if (finding.get("status").asText().equals("ERROR")) {
+                errors.add(finding.toString());
+            }
+        });
+        return errors.stream().findFirst().orElse("no error");
     }
 
     private void govern() throws IOException {

@@ -37,6 +37,7 @@ class EntryRuleTest {
             "core.governance.ledger.EntryTree",
             "core.governance.ledger.GovernanceState",
             "core.governance.ledger.RepeatedReads",
+            "core.governance.ledger.TokenRows",
             // They add and remove the outer envelope.
             "core.seal.rotation.LayeredReader",
             "core.seal.rotation.LayeredWriter",

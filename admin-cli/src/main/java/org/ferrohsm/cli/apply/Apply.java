@@ -165,6 +165,10 @@ public final class Apply extends Verb {
         List<Token> found = hsm.tokens().stream()
                 .filter(token -> token.info().label().equals(label))
                 .toList();
+        if (found.isEmpty()) {
+            // A damaged token may have this label. Asking for it fails with the reason.
+            hsm.damagedSlots().forEach(hsm::token);
+        }
         if (found.size() > 1) {
             throw new CliException(
                     ExitCode.AMBIGUOUS,

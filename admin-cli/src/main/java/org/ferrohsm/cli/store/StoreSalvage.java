@@ -17,6 +17,7 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.seal.provider.Ceremony;
 import org.ferrohsm.core.secret.SecretBytes;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code store salvage}. */
@@ -30,6 +31,9 @@ public final class StoreSalvage extends Verb {
     @Parameters(paramLabel = "URL", description = "the new store: postgres://HOST/DATABASE or sqlite:PATH")
     String url = "";
 
+    @Option(names = "--partial", description = "goes on if a token cannot be salvaged whole, and says what it lacks")
+    boolean partial;
+
     StoreSalvage(Invocation invocation) {
         super(invocation);
     }
@@ -41,12 +45,12 @@ public final class StoreSalvage extends Verb {
         HsmSalvage.Salvaged salvaged;
         SecretBytes secrets = invocation.secrets();
         try (Ceremony ceremony = new Ceremony(damaged.seals(), System::nanoTime)) {
-            salvaged = HsmSalvage.salvage(damaged, target, ceremony.with(secrets, ""), Hsm.actor());
+            salvaged = HsmSalvage.salvage(damaged, target, ceremony.with(secrets, ""), Hsm.actor(), partial);
         } catch (HsmException e) {
             throw Hsm.openFailure(e);
         }
         List<String> lines = new ArrayList<>();
-        lines.add("Copied all tokens to " + target.store() + ", without the audit log to vouch for them.");
+        lines.add("Copied " + (partial ? "what could be salvaged" : "all tokens") + " to " + target.store() + ", without the audit log to vouch for them.");
         lines.addAll(salvaged.differences());
         lines.add("Somebody may have put back older keys, tags or PINs. Check them before you start any program, as"
                 + " docs/runbooks/damaged-store.md describes.");

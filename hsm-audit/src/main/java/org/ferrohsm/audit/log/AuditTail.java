@@ -57,6 +57,11 @@ public final class AuditTail {
                 .governed();
     }
 
+    /** The tokens that the log records, and that have not been deleted. It fails as {@link #of} does. */
+    public Set<UUID> tokens(StoreReader tx) {
+        return unbroken(tx).orElseThrow(() -> damaged("which tokens exist")).tokens();
+    }
+
     /** Whether the log has a head, and a chain to it from what is known. */
     public boolean isSound(StoreReader tx) {
         try {

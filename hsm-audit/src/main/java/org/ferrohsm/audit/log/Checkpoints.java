@@ -104,6 +104,18 @@ public final class Checkpoints {
                 .orElseGet(List::of);
     }
 
+    /** Fails if a row is damaged that the next record, checkpoint or backup needs. It writes nothing. */
+    public void checkRows() {
+        read(tx -> {
+            LogCheck.run(tx, log);
+            LogSealer sealer = settings.sealer(log.head(tx).log());
+            CheckpointKeys.load(tx, sealer, engines);
+            TreeState tree = TreeState.load(tx, sealer);
+            tree.add(tx.audit(tree.size(), 1));
+            return true;
+        });
+    }
+
     /** Creates the keys if there are none yet, so that every later copy of the store can tell genuine checkpoints from forged ones. */
     public void createKeys() {
         if (!read(CheckpointKeys.ENTRY::exists)) {

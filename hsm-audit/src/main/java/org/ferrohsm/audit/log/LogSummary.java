@@ -108,6 +108,10 @@ final class LogSummary {
         return copy;
     }
 
+    Set<UUID> tokens() {
+        return Set.copyOf(tokens.keySet());
+    }
+
     Set<UUID> governed() {
         return tokens.keySet().stream().filter(token -> of(token).change() > 0).collect(Collectors.toSet());
     }

@@ -11,6 +11,7 @@ import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.audit.record.AuditText;
 import org.ferrohsm.audit.tlog.Frontier;
+import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.entry.EntryCodec;
@@ -30,9 +31,24 @@ public final class Segments {
 
     private Segments() {}
 
-    /** The number of the first record that has not been archived. Rows before it are about to be deleted. */
+    /**
+     * The number of the first record that has not been archived. Rows before it are about to be deleted. The entry can be damaged,
+     * so it counts only if a segment starts there.
+     */
     public static long first(StoreReader tx) {
-        return Math.max(0, FIRST.get(tx).orElse(0L));
+        return FIRST.get(tx)
+                .filter(claimed -> claimed > 0)
+                .flatMap(claimed -> startFrom(tx, claimed))
+                .or(() -> startFrom(tx, 0))
+                .orElse(0L);
+    }
+
+    /** The number of the first row from {@code seq} on, if that starts a segment. */
+    private static Optional<Long> startFrom(StoreReader tx, long seq) {
+        return tx.audit(seq, 1).stream()
+                .filter(row -> row.seq() > 0 && AuditRecord.of(row).flatMap(Segments::treeBefore).isPresent())
+                .map(AuditRow::seq)
+                .findFirst();
     }
 
     static void setFirst(StoreWriter tx, long first) {

@@ -52,15 +52,15 @@ final class RowOutput {
         for (TokenRow token : tokens) {
             objects += tx.countObjects(token.id());
         }
-        long records = tx.lastAudit().orElse(-1) + 1 - Segments.first(tx);
-        total = tokens.size() + objects + records;
+        total = tokens.size() + objects + tx.lastAudit().orElse(-1) + 1 - Segments.first(tx);
         entries(tx, Scopes.STORE);
         for (TokenRow token : tokens) {
             token(tx, token);
         }
+        long rows = done;
         log(log);
         out.flush();
-        return new BackupContents(tokens.size(), objects, records);
+        return new BackupContents(tokens.size(), objects, done - rows);
     }
 
     void write(Increment increment) throws IOException {

@@ -5,6 +5,7 @@ package org.ferrohsm.core.boot;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.audit.log.StoreSource;
 import org.ferrohsm.audit.record.AuditEvent;
@@ -43,10 +44,11 @@ public final class HsmSalvage {
     /**
      * Copies the store of {@code damaged} to that of {@code target}.
      *
+     * @param isPartial whether it goes on if a token cannot be salvaged whole
      * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR if a token's governance is missing or older, so that its keys would
-     *     lose their rules; ARGUMENTS_BAD if the target is not empty
+     *     lose their rules, or if a token would not work; ARGUMENTS_BAD if the target is not empty
      */
-    public static Salvaged salvage(HsmConfig damaged, HsmConfig target, SealKeySource seals, String actor) {
+    public static Salvaged salvage(HsmConfig damaged, HsmConfig target, SealKeySource seals, String actor, boolean isPartial) {
         new StoreMaintenance(damaged, damaged.surroundings().clock()).requireExisting();
         NewLog log = new NewLog(target, actor);
         try (TokenStore raw = damaged.openStore()) {
@@ -55,13 +57,13 @@ public final class HsmSalvage {
             }
             try (LayeredStore store = StoreOpener.unseal(damaged, raw, seals, damaged.surroundings()::nanos)) {
                 return store.read(from -> {
-                    Rows rows = new Rows(store, from);
+                    Rows rows = new Rows(store, from, isPartial, damaged.surroundings().clock().millis());
                     RootKeys keys = store.keys();
                     NewLog.Begun begun = log.begin(
                             () -> RootKeys.of(RootEntry.parse(RootKey.wrapped(from), raw.location()), keys.current()),
                             seals,
                             rows);
-                    return new Salvaged(from.tokens().size(), rows.differences, begun.oldLog(), begun.newKey());
+                    return new Salvaged(rows.tokens, rows.differences, begun.oldLog(), begun.newKey());
                 });
             }
         } catch (StoreException e) {
@@ -73,8 +75,13 @@ public final class HsmSalvage {
         private final StoreReader from;
         private final LastStates log;
         private final List<String> differences = new ArrayList<>();
+        private final boolean isPartial;
+        private final long now;
+        private int tokens;
 
-        Rows(TokenStore store, StoreReader from) {
+        Rows(TokenStore store, StoreReader from, boolean isPartial, long now) {
+            this.isPartial = isPartial;
+            this.now = now;
             this.from = from;
             this.log = new LastStates(new StoreSource(store, null));
         }
@@ -100,10 +107,34 @@ public final class HsmSalvage {
 
         @Override
         public void examine(StoreWriter tx, Coverage coverage) {
+            log.summaries().keySet().stream()
+                    .filter(token -> tx.token(token).isEmpty())
+                    .forEach(token -> lose("token " + token, "its row is missing", "It has been left out"));
             for (TokenRow token : tx.tokens()) {
-                coverage.salvage(tx, token.id(), log.lastChange(token.id()), log.of(token.id()))
-                        .forEach(part -> differences.add("In the token in slot " + token.slot() + ", " + part + "."));
+                UUID id = token.id();
+                String name = "token in slot " + token.slot();
+                Optional<String> unusable = coverage.rows().whyUnusable(tx, token);
+                if (unusable.isPresent()) {
+                    lose(name, unusable.get(), "It has been left out");
+                    tx.deleteToken(id);
+                    continue;
+                }
+                List<String> parts = new ArrayList<>(coverage.salvage(tx, id, log.lastChange(id), log.of(id)));
+                parts.addAll(coverage.rows().mend(tx, id, now));
+                parts.forEach(part -> differences.add("In the " + name + ", " + part + "."));
+                coverage.rows().damageInBook(tx, id).ifPresent(why -> lose(name, why, "That damage stays"));
+                tokens++;
             }
+        }
+
+        /** Notes what only a backup has, or refuses to go on without it. */
+        private void lose(String token, String why, String effect) {
+            String what = token + " cannot be salvaged whole (" + why + ")";
+            if (!isPartial) {
+                throw Fault.DEVICE_ERROR.because("the " + what + ": put the rows back, run `ferrohsm backup restore`, or"
+                        + " add --partial to salvage the rest (docs/runbooks/damaged-store.md)");
+            }
+            differences.add("The " + what + ". " + effect + ".");
         }
 
         @Override

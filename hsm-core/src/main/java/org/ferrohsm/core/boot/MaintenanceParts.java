@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.core.access.StoreCredentials;
+import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.anchor.AnchorCopies;
 import org.ferrohsm.core.backup.continuous.ContinuousBackups;
 import org.ferrohsm.core.config.ConfigKey;
@@ -58,8 +59,7 @@ record MaintenanceParts(
                         .includes(secret));
         BackupService backups = new BackupService(
                 store,
-                () -> keyOfBackup(store.keys(), config.seals()),
-                tokens.stateRoot,
+                () -> keyOfBackup(store, config.seals()),
                 tokens.coverage,
                 random,
                 auditing.checkpoints(),
@@ -120,7 +120,12 @@ record MaintenanceParts(
                         .min(Long::compare);
     }
 
-    private static RootKey keyOfBackup(RootKeys keys, SealProviders seals) {
+    private static RootKey keyOfBackup(LayeredStore store, SealProviders seals) {
+        RootKeys keys = store.keys();
+        if (!store.hasAuthenticRoot() && seals.check(keys.entry().slots().get(0)).health() != SealOperations.Health.OK) {
+            throw Fault.DEVICE_ERROR.because("nothing could open a backup of this store, because its stored root key has"
+                    + " been changed or damaged: do not stop this process, and follow docs/runbooks/damaged-store.md");
+        }
         if (keys.entry().slots().stream().allMatch(seals::isInMemory)) {
             throw Fault.ACTION_PROHIBITED.because("nothing could open a backup of this store, because its seal key is"
                     + " only in memory: add a seal with `ferrohsm seal add`");

@@ -190,6 +190,7 @@ final class NewLog {
         Coverage coverage = new Coverage(ledger, root, random);
         Requester requester = new Requester(actor, config.purpose(), null);
         source.examine(tx, coverage);
+        coverage.rows().requireAnyUsable(tx);
         for (TokenRow token : tx.tokens()) {
             AuditEvent.Builder event = event(source).stateRoot(stateRoot.current(tx, token.id()));
             states.of(token.id())

@@ -235,7 +235,7 @@ final class ServiceParts {
         states = new OperationStateService(random);
         messages = new MessageService(gate, nonces);
         messageSigning = new MessageSigningService(gate, signing);
-        health = new HealthService(unchecked, directory, stateRoot, coverage);
+        health = new HealthService(unchecked, directory, coverage, random);
         resuming = new ResumeService(new ResumeParts(transactions, histories, auditing.anchoring(), auditing.checkpoints(), governed, coverage, stateRoot, directory, keyStates,
 new KeyBindings(root, random), row -> TokenDescription.open(row, root), clock)); maintenance = MaintenanceParts.of(config, store, tokens, governed, auditing, continuous, clock, nanos, random);
     }

@@ -24,7 +24,10 @@ final class AuditFindings {
 
     /** Fails as a client's call would, if the log or an anchor has stopped the use of keys. It comes after {@link #anchors}, which can begin or end such a stop. */
     static void running(Examination examination) {
-        examination.runtime().anchoring().requireRunning();
+        examination.askFirst(() -> examination.runtime().anchoring().requireRunning());
+        if (examination.isThorough()) {
+            examination.runtime().checkpoints().checkRows();
+        }
     }
 
     /** A thorough look sends each anchor a checkpoint, since nothing else shows that it accepts one. */

@@ -126,6 +126,14 @@ final class Examination {
         }
     }
 
+    /** The same for a source whose failure comes before all that has been found. */
+    void askFirst(Runnable source) {
+        Examination own = new Examination(runtime, reader, now, slot, new ArrayList<>());
+        own.ask(source);
+        own.all.forEach(first -> all.removeIf(each -> each.slot().equals(slot) && each.text().equals(first.text())));
+        all.addAll(0, own.all);
+    }
+
     private void failed(HsmException failure) {
         FindingKind kind = slot.isPresent() ? FindingKind.TOKEN : FindingKind.STORE;
         String text = String.valueOf(failure.getMessage());

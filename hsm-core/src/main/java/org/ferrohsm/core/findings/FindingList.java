@@ -36,6 +36,7 @@ public record FindingList(HsmRuntime runtime, Application application) {
             PeerFindings::cosigners);
 
     private static final List<BiConsumer<Examination, TokenDescription>> OF_TOKEN = List.of(
+            TokenFindings::privateEntries,
             TokenFindings::pins,
             TokenFindings::officers,
             ClockFindings::of,
@@ -49,6 +50,9 @@ public record FindingList(HsmRuntime runtime, Application application) {
             PeerFindings::webhooks,
             PolicyFindings::of,
             PolicyFindings::verdict);
+
+    /** Errors of these kinds refuse uses. They are listed first and in this order, because they can explain all others. */
+    private static final List<FindingKind> STOPS = List.of(FindingKind.STORE, FindingKind.DISK_SPACE, FindingKind.TOKEN);
 
     /** For a process on this machine. */
     public List<Finding> examine(Optional<Session> session) {
@@ -100,16 +104,27 @@ public record FindingList(HsmRuntime runtime, Application application) {
             }
         });
         store.ask(() -> AuditFindings.verificationKey(store));
+        List<Observation> stops = store.observations().stream()
+                .filter(each -> rank(each) < STOPS.size())
+                .toList();
         return store.observations().stream()
-                .sorted(Comparator.comparing(FindingList::isErrorOfStore)
-                        .reversed()
+                .filter(each -> stops.stream().noneMatch(stop -> contradicts(each, stop)))
+                .sorted(Comparator.comparingInt(FindingList::rank)
                         .thenComparing(each -> each.slot().orElse(-1L)))
                 .toList();
     }
 
-    /** Such an error is listed first, because it can explain all others. */
-    private static boolean isErrorOfStore(Observation observation) {
-        return observation.kind() == FindingKind.STORE && observation.level() == Level.ERROR;
+    private static int rank(Observation observation) {
+        return observation.level() == Level.ERROR && STOPS.contains(observation.kind())
+                ? STOPS.indexOf(observation.kind())
+                : STOPS.size();
+    }
+
+    /** Whether a finding says that the store is in order, or the token that has stopped. */
+    private static boolean contradicts(Observation each, Observation stop) {
+        return each.level() == Level.OK
+                && (each.kind() == FindingKind.STORE
+                        || (each.kind() == FindingKind.TOKEN && each.slot().equals(stop.slot())));
     }
 
     /** One for each kind and level, so that not even the number of tokens or clients shows. */

@@ -3,6 +3,7 @@
 package org.ferrohsm.core.findings;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.ferrohsm.core.admin.FindingOperations.Level;
 import org.ferrohsm.core.boot.HsmRuntime;
@@ -52,9 +53,19 @@ final class TokenFindings {
                             problem == null
                                     ? KeyWording.quoted(token.label()) + ", " + token.objects() + " objects intact"
                                     : problem)
-                    .advice("restore the store from a backup; other tokens can still be used")
+                    .advice("restore a backup, or salvage the store: docs/runbooks/damaged-store.md")
                     .command("ferrohsm backup restore PLACE")
                     .reveals(Detail.FILES);
+        }
+        if (all.stream().allMatch(token -> token.problem() == null)) {
+            // This fails as the archiving of the log would, if an ended request has been put back to an open state.
+            runtime.governance().endedRequests().page(Optional.empty());
+        }
+    }
+
+    static void privateEntries(Examination examination, TokenDescription token) {
+        if (examination.isThorough()) {
+            examination.user().ifPresent(examination.runtime().health()::checkPrivateEntries);
         }
     }
 

@@ -39,7 +39,6 @@ import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.token.BackupHistory;
 import org.ferrohsm.core.token.KeySaving;
-import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.platform.Durable;
 import org.ferrohsm.platform.PrivateFiles;
@@ -56,8 +55,6 @@ public final class BackupService {
 
     /** The current root key in this thread's transaction. */
     private final Supplier<RootKey> root;
-
-    private final StateRoot stateRoot;
     private final Coverage coverage;
     private final SecureRandom random;
     private final Checkpoints checkpoints;
@@ -68,7 +65,6 @@ public final class BackupService {
     public BackupService(
             TokenStore store,
             Supplier<RootKey> root,
-            StateRoot stateRoot,
             Coverage coverage,
             SecureRandom random,
             Checkpoints checkpoints,
@@ -77,8 +73,6 @@ public final class BackupService {
             Clock clock) {
         this.store = store;
         this.root = root;
-
-        this.stateRoot = stateRoot;
         this.coverage = coverage;
         this.random = random;
         this.checkpoints = checkpoints;
@@ -159,8 +153,7 @@ public final class BackupService {
     public BackupFile.Written snapshot(StoreReader tx, OutputStream out, Progress progress) {
         coverage.requireTokens(tx);
         for (TokenRow token : tx.tokens()) {
-            coverage.verify(tx, token.id());
-            stateRoot.verify(tx, token.id());
+            coverage.requireRestorable(tx, token.id());
         }
         try (AuditSource log = new StoreSource(store, null)) {
             return BackupFile.write(tx, log, root.get(), random, out, progress);

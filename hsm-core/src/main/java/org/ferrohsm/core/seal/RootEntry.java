@@ -158,6 +158,11 @@ public final class RootEntry {
         return true;
     }
 
+    /** False for format 1, whose damage only the seal key shows. */
+    public boolean hasMac() {
+        return bytes[0] == WITH_SLOTS || bytes[0] == ROTATED;
+    }
+
     public boolean hasOnlyDefaultSeal() {
         return isOnlyDefault(slots);
     }

@@ -2,15 +2,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.service;
 
+import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.UUID;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.ledger.Coverage;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.core.token.PrivateRows;
 import org.ferrohsm.core.token.Slots;
-import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.TokenDescription;
 import org.ferrohsm.core.token.UncheckedStore;
+import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that the store still has what was written to it. */
@@ -28,18 +33,18 @@ public final class HealthService {
 
     private final UncheckedStore store;
     private final Slots slots;
-    private final StateRoot stateRoot;
     private final Coverage coverage;
+    private final SecureRandom random;
 
     /** {@code store} is the one that nothing checks. */
-    public HealthService(UncheckedStore store, Slots slots, StateRoot stateRoot, Coverage coverage) {
+    public HealthService(UncheckedStore store, Slots slots, Coverage coverage, SecureRandom random) {
+        this.random = random;
         this.coverage = coverage;
         this.store = store;
         this.slots = slots;
-        this.stateRoot = stateRoot;
     }
 
-    /** Reads every token and every row of its objects, which takes seconds for a million. */
+    /** Reads every token and every row that needs no PIN, which takes seconds for a million. */
     public List<TokenHealth> tokens() {
         List<TokenHealth> all = new ArrayList<>();
         for (long slot : slots.ids(true)) {
@@ -60,14 +65,35 @@ public final class HealthService {
         return new KeyReview(session).concerns();
     }
 
+    /** Opens the entries that need a user's login, and fails with DEVICE_ERROR for a damaged one. */
+    public void checkPrivateEntries(Session session) {
+        PrivateRows rows = new PrivateRows(session.access().keys(), random);
+        UUID token = rows.keys().token();
+        long initialisation = rows.keys().initialisation().number();
+        store.read(tx -> {
+            List<StoreEntry<byte[]>> entries = new ArrayList<>(List.of(EntryKind.JOBS.in(token, initialisation)));
+            // An earlier initialisation leaves entries under its own token key, which cannot be told from damaged ones.
+            if (initialisation == 0) {
+                for (EntryKind kind : List.of(EntryKind.OPENPGP, EntryKind.KEPT_CALL, EntryKind.LAST_FETCH)) {
+                    kind.in(token, "").suffixes(tx).forEach(id -> entries.add(kind.in(token, id)));
+                }
+                entries.removeIf(entry -> entry.name().equals(EntryKind.OPENPGP_EXPIRIES.entryName()));
+            }
+            entries.forEach(entry ->
+                    entry.stored(tx).ifPresent(sealed -> Arrays.fill(rows.open(entry.name(), sealed), (byte) 0)));
+            return true;
+        });
+    }
+
     private TokenHealth token(long slot) {
         String label = "";
         try {
             TokenDescription token = slots.token(slot).orElseThrow();
             label = token.label();
             long objects = store.read(tx -> {
-                coverage.verify(tx, token.id());
-                return stateRoot.verify(tx, token.id());
+                long count = coverage.requireRestorable(tx, token.id());
+                coverage.rows().requireIntact(tx, token.id());
+                return count;
             });
             return new TokenHealth(slot, label, objects, null);
         } catch (HsmException e) {

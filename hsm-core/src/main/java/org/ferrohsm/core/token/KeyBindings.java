@@ -18,6 +18,7 @@ import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.crypto.object.KeyStatus;
 import org.ferrohsm.crypto.object.SharedKey;
 import org.ferrohsm.crypto.primitive.Binding;
@@ -25,6 +26,7 @@ import org.ferrohsm.crypto.primitive.Hkdf;
 import org.ferrohsm.crypto.primitive.HmacSha256;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.entry.EntryCodec;
 import org.ferrohsm.store.entry.EntryKind;
 import org.ferrohsm.store.entry.Sealer;
 import org.ferrohsm.store.entry.StoreEntry;
@@ -89,13 +91,29 @@ void merge(StoreWriter tx, StoreReader other, UUID token, String valueName, bool
  entry.put(tx, sealer, mayLoosen || here.equals(there) ? both.build() : here.orNewer(there).next(stricter.state(), 0).appliedTo(both.build()));
 }
 
-/** Forgets all values of a token, whose objects have been removed. */
+    /** Fails with DEVICE_ERROR unless the entry with this {@link #valueName} opens. */
+    public void check(StoreReader tx, UUID token, String value) {
+        entry(token, value).get(tx, sealer);
+    }
+
+    /** Replaces a damaged entry. It may have stopped the value or withdrawn its trust, so the new one does both. */
+    public void replaceDamaged(StoreWriter tx, UUID token, String value, long now) {
+        AttributeSet untrusted = AttributeSet.EMPTY.toBuilder().put(Cka.CKA_TRUSTED, false).build();
+        entry(token, value).put(tx, sealer, new KeyStatus(KeyState.SUSPENDED, now).appliedTo(untrusted));
+        EntryKind.KEY_STATE_STAMP.in(token).as(EntryCodec.NUMBER).put(tx, now | 1);
+    }
+
+    /** Forgets all values of a token, whose objects have been removed. */
     static void clear(StoreWriter tx, UUID token) {
         EntryKind.KEY_BINDING.removeAll(tx, token);
     }
 
     private StoreEntry<AttributeSet> entry(UUID token, HsmObject key) {
-        return EntryKind.KEY_BINDING.in(token, valueName(root, token, key)).as(ObjectCodec.attributes(token));
+        return entry(token, valueName(root, token, key));
+    }
+
+    private static StoreEntry<AttributeSet> entry(UUID token, String value) {
+        return EntryKind.KEY_BINDING.in(token, value).as(ObjectCodec.attributes(token));
     }
 
     /**

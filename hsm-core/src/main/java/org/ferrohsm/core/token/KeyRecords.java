@@ -72,6 +72,11 @@ public final class KeyRecords {
         entry(token, by, subject).remove(tx);
     }
 
+    /** Fails with DEVICE_ERROR unless the record opens whose entry's name ends in {@code id}. */
+    public void check(StoreReader tx, UUID token, String id) {
+        EntryKind.KEY_RECORD.in(token, id).as(ObjectCodec.attributes(token)).get(tx, sealer);
+    }
+
     /** What stands for the name of an object that cannot be read any more. */
     public static byte[] lostRow(Map<IndexColumn, byte[]> columns) {
         return Binding.of("lost row")

@@ -11,6 +11,7 @@ import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.crypto.object.KeyStatus;
 import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.store.api.StoreReader;
@@ -102,7 +103,14 @@ public final class KeyStates {
     /** The status of the key's value, even if the key is hidden. */
     public KeyStatus ofValue(StoreReader tx, UUID token, HsmObject key) {
         KeyStatus own = KeyStatus.ofValue(key.attributes());
-        return sharesState(key) ? own.orNewer(KeyStatus.ofValue(bindings.of(tx, token, key))) : own;
+        if (!sharesState(key)) {
+            return own;
+        }
+        KeyStatus newer = own.orNewer(KeyStatus.ofValue(bindings.of(tx, token, key)));
+        // A salvage suspends a value whose binding is damaged. That must not let a revoked key be resumed.
+        boolean isFinal = own.state() == KeyState.COMPROMISED
+                || (own.state() == KeyState.RETIRED && newer.state() != KeyState.COMPROMISED);
+        return isFinal && newer.state() != own.state() ? new KeyStatus(own.state(), newer.since()) : newer;
     }
 
     /** Tells copies and running operations about the key's new row, in the transaction that writes it. */

@@ -14,6 +14,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.HmacSha256;
@@ -97,6 +99,18 @@ public final class PinRow {
             return fields.bytes();
         } catch (RuntimeException malformed) {
             return stored;
+        }
+    }
+
+    /** Fails with DEVICE_ERROR if a token's PINs are gone, changed or damaged. */
+    public static void check(StoreReader tx, UUID token, RootKey root) {
+        read(tx, token, root.key(RootLabel.STATE));
+    }
+
+    /** The same, also for the counts of wrong PINs of a daemon's users. */
+    public static void checkWithTries(StoreReader tx, UUID token, RootKey root) {
+        for (Holder holder : read(tx, token, root.key(RootLabel.STATE)).pins.keySet()) {
+            new AccountTries(token, holder).of(tx, "");
         }
     }
 

@@ -40,9 +40,10 @@ record NamedKeyViews(Session session, KeyLookup lookup, PartLookup parts) {
     }
 
     NamedKeyOperations.NamedKey after(NamedKeys.Applied applied) {
+        // A search passes over a damaged object, but loading it fails with the reason.
         return of(applied.subject()
-                .filter(id -> applied.name().isEmpty())
                 .flatMap(id -> Optional.ofNullable(session.access().load(id)))
+                .filter(subject -> applied.name().isEmpty())
                 .map(unlabelled -> NamedKey.of(session.access(), unlabelled))
                 .orElseGet(() -> NamedKey.read(session.access(), applied.name())));
     }

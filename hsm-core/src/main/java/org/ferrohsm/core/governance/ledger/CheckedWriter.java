@@ -70,7 +70,7 @@ final class CheckedWriter extends CheckedReader implements StoreWriter {
 
     /** A change records the state root that it finds, and would so make an older one that was put back the true one. */
     private void checkState(UUID token) {
-        if (!checkedStates.contains(token) && exact(token).isGoverned()) {
+        if (!checkedStates.contains(token) && exact(token).knowsObjects()) {
             coverage.requireObjects(unchecked, token, exact(token).objects());
         }
         checkedStates.add(token);

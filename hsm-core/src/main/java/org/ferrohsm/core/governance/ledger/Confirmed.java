@@ -19,6 +19,11 @@ record Confirmed(byte[] book, byte @Nullable [] entries, byte[] objects) {
         return book.length > 0;
     }
 
+    /** False for a new token, and for one without governance that a damaged log of release 1.0.0 has forgotten. */
+    boolean knowsObjects() {
+        return isGoverned() || objects.length > 0;
+    }
+
     boolean isCovered() {
         return entries != null;
     }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.ferrohsm.audit.log.TokenSummary;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
@@ -48,6 +49,7 @@ public final class Coverage implements TokenStates {
     final EntryTree entries = new EntryTree();
     final ObjectListing objects;
 
+    private final TokenRows rows;
     private final RootKey root;
     private final SecureRandom random;
 
@@ -57,6 +59,28 @@ public final class Coverage implements TokenStates {
         this.random = random;
         this.stateRoot = new StateRoot(root, random);
         this.objects = new ObjectListing(root, stateRoot);
+        this.rows = new TokenRows(ledger, root, random);
+    }
+
+    public TokenRows rows() {
+        return rows;
+    }
+
+    /**
+     * Reads all that a restore needs to give a token that works.
+     *
+     * @return how many objects it has
+     * @throws HsmException DEVICE_ERROR if a backup of it must not replace an earlier one
+     */
+    public long requireRestorable(StoreReader tx, UUID token) {
+        verify(tx, token);
+        rows.requireUsable(tx, tx.token(token).orElseThrow(() -> tampered(token, "its row")));
+        long count = stateRoot.verify(tx, token);
+        Confirmed confirmed = ledger.confirm(tx, token);
+        if (confirmed.knowsObjects()) {
+            requireObjects(tx, token, confirmed.objects());
+        }
+        return count;
     }
 
     /**
@@ -73,9 +97,9 @@ public final class Coverage implements TokenStates {
         }
     }
 
-    /** Fails if the log records the governance of a token that has no row. */
+    /** Fails if the log records a token that has no row. */
     public void requireTokens(StoreReader tx) {
-        for (UUID token : ledger.governed(tx)) {
+        for (UUID token : ledger.tail().tokens(tx)) {
             if (tx.token(token).isEmpty()) {
                 throw tampered(token, "its row");
             }
@@ -105,7 +129,7 @@ public final class Coverage implements TokenStates {
      * @return the part that is not as recorded
      * @throws HsmException DEVICE_ERROR if a row is damaged
      */
-    public Optional<String> compare(StoreReader tx, TokenRow row, TokenSummary logged) {
+    public Optional<String> compare(StoreWriter tx, TokenRow row, TokenSummary logged) {
         UUID token = TokenDescription.open(row, root).id();
         stateRoot.verify(tx, token);
         if (!Arrays.equals(logged.stateRoot(), stateRoot.current(tx, token))) {
@@ -116,7 +140,28 @@ public final class Coverage implements TokenStates {
             return Optional.of("governance");
         }
         book.ifPresent(state -> state.verify(tx));
-        return book.filter(state -> hasOtherEntries(tx, token, state)).map(state -> "PINs, logins or key records");
+        return book.filter(state -> hasOtherEntries(tx, token, state) && !removeUncovered(tx, token, state))
+                .map(state -> "PINs, logins or key records");
+    }
+
+    /**
+     * Removes the entries that the recorded tree lacks, and returns whether the others are as recorded. A chain still has an entry
+     * that the store has lost before it was covered, since no increment tells of that.
+     */
+    private boolean removeUncovered(StoreWriter tx, UUID token, GovernanceState book) {
+        byte[] digest = book.hint(EntryKind.ENTRY_DIGEST.in(token)).orElseThrow();
+        try {
+            coveredNames(tx, token)
+                    .filter(name -> entries.has(tx, token, digest, name, Optional.empty()))
+                    .forEach(name -> tx.removeEntry(token, name));
+        } catch (HashTree.Broken e) {
+            return false;
+        }
+        return !hasOtherEntries(tx, token, book);
+    }
+
+    private static Stream<String> coveredNames(StoreReader tx, UUID token) {
+        return tx.entryNames(token).stream().filter(name -> EntryKind.isCovered(token, name));
     }
 
     private boolean hasOtherEntries(StoreReader tx, UUID token, GovernanceState book) {
@@ -191,6 +236,8 @@ public final class Coverage implements TokenStates {
                 .filter(text -> PolicyReader.read(text).administersEverything())
                 .isPresent();
         if (isDue) {
+            // The log vouches for them as they are now, so the next increment must have any that was changed outside.
+            coveredNames(tx, token).forEach(name -> tx.putEntry(token, name, tx.entry(token, name).orElseThrow()));
             objects.build(tx, token);
             tx.updateToken(marked(tx.token(token).orElseThrow()));
             cover(tx, token);

@@ -194,6 +194,11 @@ public final class GovernanceState {
         forEachMark("", (name, mark) -> sealer.open(token, name, verified(tx, name, mark)));
     }
 
+    /** Whether the book has the digest of the entry with this name. */
+    boolean lists(String entry) {
+        return mark(RowSealer.rowName(entry)) != null;
+    }
+
     private byte[] verified(StoreReader tx, String name, byte[] mark) {
         byte[] sealed = tx.entry(token, RowSealer.entryName(name))
                 .orElseThrow(() -> Fault.DEVICE_ERROR.because("governance of token " + token + " has lost its row "

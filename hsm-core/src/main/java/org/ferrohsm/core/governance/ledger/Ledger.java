@@ -129,6 +129,11 @@ public final class Ledger {
         return stored(tx, token).map(known -> known.state.reopened(time));
     }
 
+    /** Writes such a book back, before a new log records it. */
+    void putUnconfirmed(StoreWriter tx, GovernanceState state) {
+        book(state.token()).put(tx, sealer, state);
+    }
+
     private StoreEntry<GovernanceState> book(UUID token) {
         return EntryKind.BOOK
                 .in(token)

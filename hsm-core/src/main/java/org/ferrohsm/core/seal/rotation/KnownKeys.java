@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.seal.RootEntry;
 import org.ferrohsm.core.seal.RootKey;
@@ -27,6 +28,7 @@ final class KnownKeys implements AutoCloseable {
     private static final long LONGEST_TRY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final String location;
+    private final RootEntry opened;
     private final SealKeySource seals;
     private final LongSupplier nanos;
     private final List<RootKey> offered = new CopyOnWriteArrayList<>();
@@ -41,6 +43,7 @@ final class KnownKeys implements AutoCloseable {
     /** Takes {@code keys} over. */
     KnownKeys(RootKeys keys, String location, SealKeySource seals, LongSupplier nanos) {
         this.location = location;
+        this.opened = keys.entry();
         this.seals = seals;
         this.nanos = nanos;
         latest = new AtomicReference<>(keys);
@@ -114,6 +117,17 @@ final class KnownKeys implements AutoCloseable {
             failure = null;
         }
         return keys;
+    }
+
+    /**
+     * Whether a verified entry is known to be undamaged. One of format 1 has no MAC, so its seal must be in an entry that has one,
+     * or in the one that this process has opened at its start.
+     */
+    boolean isAuthentic(RootEntry entry) {
+        return entry.hasMac()
+                || Stream.concat(Stream.of(opened), verified.stream().map(RootKeys::entry).filter(RootEntry::hasMac))
+                        .flatMap(known -> known.slots().stream())
+                        .anyMatch(slot -> entry.isEncodedAs(slot.wrappedRoot()));
     }
 
     boolean isKeyMissing() {

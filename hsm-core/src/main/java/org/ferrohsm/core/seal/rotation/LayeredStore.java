@@ -59,6 +59,11 @@ public final class LayeredStore extends StoreLayer {
         return readLayered(LayeredReader::keys);
     }
 
+    /** Whether the root entry is known to be undamaged without opening a seal. */
+    public boolean hasAuthenticRoot() {
+        return known.isAuthentic(keys().entry());
+    }
+
     /** Refuses the root entry of a rotation that has ended, which would make the old key valid again. */
     public void requireGenuineRotation() {
         if (known.latest().isRotating()

@@ -267,6 +267,15 @@ class CoveredStateTest {
         }
     }
 
+    @Test
+    void a_damaged_entry_that_needs_a_login_is_found_with_one() {
+        Session user = governed.user();
+        governed.fixture.hsm.health().checkPrivateEntries(user);
+        tamper(tx -> tx.putEntry(governed.token, "openpgp/01", new byte[1]));
+
+        refused("openpgp/01", () -> governed.fixture.hsm.health().checkPrivateEntries(user));
+    }
+
     private void upgrade() {
         Session officer = governed.officer();
         governed.apply(officer, SECOND, governed.olga);
