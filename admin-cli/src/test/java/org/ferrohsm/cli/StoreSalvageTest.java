@@ -136,7 +136,7 @@ class StoreSalvageTest extends LineTest {
     void a_damaged_record_of_a_value_stops_no_backup_and_frees_no_key() throws SQLException {
         user("key generate --type aes:256 --label stopped");
         copy("stopped", "copy");
-        user("key suspend stopped --yes");
+        user("key suspend stopped");
         user("key generate --type aes:256 --label leaked");
         user("key compromise leaked --yes");
         List<String> before = keys("");
@@ -146,7 +146,7 @@ class StoreSalvageTest extends LineTest {
 
         assertContains(salvage(ExitCode.OK).out(), "are suspended");
         assertEquals(before, keys(salvaged()));
-        user("key resume stopped --yes" + salvaged());
+        user("key resume stopped" + salvaged());
         assertContains(keys(salvaged()).toString(), "stopped active");
         assertUsable();
     }

@@ -56,19 +56,22 @@ final class LogSummary {
 
     /** The saved summary or, if there is no usable one, a summary that starts at the log's first record. */
     static LogSummary load(StoreReader tx, LogSealer sealer) {
-        long first = Segments.first(tx);
-        LogSummary empty = new LogSummary(first, new byte[TreeHash.LENGTH], first == 0);
         try {
             return ENTRY.get(tx, sealer)
                     .map(ByteBuffer::wrap)
                     .filter(rows -> rows.get() == VERSION)
                     .map(LogSummary::decode)
-                    .filter(saved -> saved.next >= first)
-                    .orElse(empty);
+                    .filter(saved -> !Segments.isArchived(tx, saved.next))
+                    .orElseGet(() -> empty(tx));
         } catch (HsmException e) {
             // The log has everything that a damaged summary had.
-            return empty;
+            return empty(tx);
         }
+    }
+
+    private static LogSummary empty(StoreReader tx) {
+        long first = Segments.first(tx);
+        return new LogSummary(first, new byte[TreeHash.LENGTH], first == 0);
     }
 
     private static LogSummary decode(ByteBuffer rows) {

@@ -43,6 +43,11 @@ public final class Segments {
                 .orElse(0L);
     }
 
+    /** Whether a record has been archived. For a later one, it reads no record. */
+    static boolean isArchived(StoreReader tx, long seq) {
+        return seq < FIRST.get(tx).orElse(0L) && seq < first(tx);
+    }
+
     /** The number of the first row from {@code seq} on, if that starts a segment. */
     private static Optional<Long> startFrom(StoreReader tx, long seq) {
         return tx.audit(seq, 1).stream()
