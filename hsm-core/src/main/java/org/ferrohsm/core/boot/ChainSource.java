@@ -53,6 +53,7 @@ final class ChainSource implements NewLog.Source {
             TokenSummary summary = Objects.requireNonNullElse(logged.remove(token.id()), TokenSummary.NONE);
             Optional<String> difference;
             try {
+                coverage.removeUncovered(tx, token.id());
                 difference = coverage.compare(tx, token, summary);
             } catch (HsmException e) {
                 throw differs("a row of the token in slot " + token.slot() + " is missing, damaged or older");

@@ -129,7 +129,7 @@ public final class Coverage implements TokenStates {
      * @return the part that is not as recorded
      * @throws HsmException DEVICE_ERROR if a row is damaged
      */
-    public Optional<String> compare(StoreWriter tx, TokenRow row, TokenSummary logged) {
+    public Optional<String> compare(StoreReader tx, TokenRow row, TokenSummary logged) {
         UUID token = TokenDescription.open(row, root).id();
         stateRoot.verify(tx, token);
         if (!Arrays.equals(logged.stateRoot(), stateRoot.current(tx, token))) {
@@ -140,24 +140,25 @@ public final class Coverage implements TokenStates {
             return Optional.of("governance");
         }
         book.ifPresent(state -> state.verify(tx));
-        return book.filter(state -> hasOtherEntries(tx, token, state) && !removeUncovered(tx, token, state))
+        return book.filter(state -> hasOtherEntries(tx, token, state))
                 .map(state -> "PINs, logins or key records");
     }
 
     /**
-     * Removes the entries that the recorded tree lacks, and returns whether the others are as recorded. A chain still has an entry
-     * that the store has lost before it was covered, since no increment tells of that.
+     * Removes the entries of a restored chain that the recorded tree lacks. A chain still has an entry that the store has lost before
+     * it was covered, since no increment tells of that.
      */
-    private boolean removeUncovered(StoreWriter tx, UUID token, GovernanceState book) {
-        byte[] digest = book.hint(EntryKind.ENTRY_DIGEST.in(token)).orElseThrow();
+    public void removeUncovered(StoreWriter tx, UUID token) {
         try {
-            coveredNames(tx, token)
-                    .filter(name -> entries.has(tx, token, digest, name, Optional.empty()))
-                    .forEach(name -> tx.removeEntry(token, name));
+            ledger.unconfirmed(tx, token)
+                    .filter(book -> hasOtherEntries(tx, token, book))
+                    .flatMap(book -> book.hint(EntryKind.ENTRY_DIGEST.in(token)))
+                    .ifPresent(digest -> coveredNames(tx, token)
+                            .filter(name -> entries.has(tx, token, digest, name, Optional.empty()))
+                            .forEach(name -> tx.removeEntry(token, name)));
         } catch (HashTree.Broken e) {
-            return false;
+            throw tampered(token, "one of its entries");
         }
-        return !hasOtherEntries(tx, token, book);
     }
 
     private static Stream<String> coveredNames(StoreReader tx, UUID token) {
