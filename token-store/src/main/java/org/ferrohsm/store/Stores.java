@@ -109,4 +109,7 @@ public static boolean acceptsLoss(String url) { return PostgresStore.acceptsLoss
             throw new IllegalArgumentException("\"" + url + "\" has an invalid path; " + SUPPORTED + ".", e);
         }
     }
+
+/** Whether a remote store has been created. Opening it would create its tables, which would be in the way of a restored dump. */
+public static boolean hasTables(String url) { return PostgresMaintenance.hasTables(url); }
 }

@@ -2,15 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.store;
 
-import java.util.Map;
 import java.util.Optional;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.boot.StoreMaintenance;
-import org.ferrohsm.core.config.ConfigKey;
 import picocli.CommandLine.Command;
 
 /** {@code store status}. */
@@ -24,25 +21,10 @@ public final class StoreStatus extends Verb {
 
     @Override
     protected ExitCode run() {
-        HsmConfig config = invocation.config();
-        Map<String, Object> status = new StoreMaintenance(evenAfterLoss(config), Machine.clock()).status();
-        if (config.isStoreRemote()) {
-            status.put("store", config.store());
-        }
-        invocation.output().details(status);
-        // After lost commits, this fails with the reason.
-        Optional<String> refusal = new StoreMaintenance(config, Machine.clock()).refusal();
+        StoreMaintenance store = new StoreMaintenance(invocation.config(), Machine.clock());
+        invocation.output().details(store.status());
+        Optional<String> refusal = store.refusal();
         refusal.ifPresent(reason -> invocation.remark("No program can use it, because " + reason + "."));
         return refusal.isPresent() ? ExitCode.DAMAGED : ExitCode.OK;
-    }
-
-    /** The primary and the nodes matter most when a database has lost commits, and showing them uses no key. */
-    private static HsmConfig evenAfterLoss(HsmConfig config) {
-        String url = config.store();
-        if (!config.isStoreRemote() || url.contains("accept-loss=")) {
-            return config;
-        }
-        String accepting = url + (url.contains("?") ? "&" : "?") + "accept-loss=true";
-        return HsmConfig.of(config.values().with(Map.of(ConfigKey.STORE, accepting)));
     }
 }

@@ -124,7 +124,10 @@ public final class Hold {
         return Fault.DEVICE_ERROR.because(summary() + ". " + WAY_OUT);
     }
 
-    /** The objects that must not be used. The log cannot tell their copies, so the token has to refuse those. */
+    /** Fails if the other history has changed a JWT issuer of this token, whose keys are no objects. */
+public void requireIssuers(UUID token) { Taken taken = tokens.get(token); if (taken != null && taken.issuers) { throw refusal(); } }
+
+/** The objects that must not be used. The log cannot tell their copies, so the token has to refuse those. */
     public Set<UUID> stoppedKeys(UUID token) {
         Taken taken = tokens.get(token);
         return taken == null ? Set.of() : Collections.unmodifiableSet(taken.keys);

@@ -2,6 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.platform.PrivateFiles;
+
 import java.util.Objects;
 import org.ferrohsm.audit.log.LogHistory;
 import org.ferrohsm.core.backup.history.HistoryWatch;
@@ -66,7 +72,7 @@ final class BackupParts {
 ContinuousBackups backups = new ContinuousBackups(parts, places, origin());
 LogHistory history = auditing.anchoring().history();
 watch = new HistoryWatch(parts, history, backups,
- backups.configured().stream().map(place -> new HistoryReader(place, store::keys, config::unsealer, parts.staging())).toList(),
+ backups.configured().stream().map(place -> new HistoryReader(place, store::keys, config::unsealer, this::scratch)).toList(),
  config.surroundings().scheduler().isPresent() ? Runnable::run : BackupParts::inThread,
  config.isStoreRemote() && Stores.acceptsLoss(config.store()));
 history.observe(watch);
@@ -92,8 +98,14 @@ private static void inThread(Runnable work) {
                     place,
                     new Selection(chainPrefix, Until.END, false),
                     new EarlierRoots(store.keys(), none, config.unsealer()),
-                    StagingFolder.of(config),
-                    progress);
+                    scratch(), progress);
         }
     }
+
+/** A node of a cluster that has never written a backup does not have this folder yet. */
+private Path scratch() {
+ Path folder = StagingFolder.of(config);
+ try { return Files.isDirectory(folder) ? folder : PrivateFiles.createFolders(folder); }
+ catch (IOException e) { throw Fault.DEVICE_MEMORY.because("cannot create " + folder + " for a temporary copy of a backup: " + e, e); }
+}
 }

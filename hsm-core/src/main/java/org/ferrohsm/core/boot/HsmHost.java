@@ -249,7 +249,7 @@ public final class HsmHost implements AutoCloseable {
 
     /** Fails if opening would create an empty store with a key file, and serve that. */
     private void requireStore() {
-        if (new HsmSeals(config).peek().isEmpty()) {
+        if (StoreOpener.lacksTables(config) || new HsmSeals(config).peek().isEmpty()) {
             throw Transactions.fault(new StoreException(
                     StoreException.Kind.INACCESSIBLE,
                     "the store " + config.store() + " is missing or empty: bring back its disk or database, or restore"

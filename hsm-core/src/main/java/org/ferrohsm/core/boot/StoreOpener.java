@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
+import org.ferrohsm.store.Stores;
+
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Optional;
@@ -100,4 +102,6 @@ final class StoreOpener {
                 ? Transactions.fault(store)
                 : Fault.ARGUMENTS_BAD.because(String.valueOf(failure.getMessage()), failure);
     }
+
+static boolean lacksTables(HsmConfig config) { try { return config.isStoreRemote() && !Stores.hasTables(config.store()); } catch (IllegalArgumentException | StoreException e) { throw fault(e); } }
 }

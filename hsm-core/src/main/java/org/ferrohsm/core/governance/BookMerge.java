@@ -27,7 +27,7 @@ public final class BookMerge {
     /** @param hasOwnKeys whether this history has objects that the other's policy has never examined */
     public BookMerge(Sides sides, boolean hasOwnKeys) {
         this.sides = sides;
-        boolean keepsRules = hasOwnPolicy(sides) || sides.swapped().choose(EntryKind.PEOPLE.entryName()) != Sides.Choice.KEEP
+        boolean keepsRules = hasOwnRules(sides)
             || (hasOwnKeys && hasOwnPolicy(sides.swapped()));
         for (String name : sides.entryNames()) {
             EntryKind kind = EntryKind.of(sides.token(), name).filter(found -> RULES.contains(found) || OTHERS.contains(found)).orElse(null);
@@ -51,7 +51,10 @@ public final class BookMerge {
         return sides.swapped().choose(EntryKind.POLICY.entryName()) != Sides.Choice.KEEP;
     }
 
-    /** Whether the other history's policy or people are not taken. */
+    /** The same for a policy or people. */
+public static boolean hasOwnRules(Sides sides) { return hasOwnPolicy(sides) || sides.swapped().choose(EntryKind.PEOPLE.entryName()) != Sides.Choice.KEEP; }
+
+/** Whether the other history's policy or people are not taken. */
     public boolean leavesRules() {
         return leavesRules;
     }

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.governance;
 
+import org.ferrohsm.audit.log.Hold;
+
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -363,4 +365,7 @@ public final class Registry {
     private static long number(byte[] hint) {
         return ByteBuffer.wrap(hint).getLong();
     }
+
+/** What waits because the store has another history. */
+public Hold hold() { return governance.audit().hold(); }
 }

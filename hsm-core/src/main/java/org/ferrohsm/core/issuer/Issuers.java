@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.issuer;
 
+import org.ferrohsm.audit.log.Hold;
+
 import java.net.URL;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -304,4 +306,6 @@ public final class Issuers {
                         Duration.ofSeconds(settings.rotateAfter()),
                         Duration.ofSeconds(settings.cacheFor()));
     }
+
+Hold hold() { return registry.hold(); }
 }

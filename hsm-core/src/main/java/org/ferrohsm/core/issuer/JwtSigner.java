@@ -48,8 +48,9 @@ public final class JwtSigner {
         }
         Issuer issuer = directory.find(caller.token(), name).orElseThrow(IssuerDirectory::unknown);
 
-        // The active key goes on until a place of backup.to has the next one.
-        if (issuer.active().isDue(directory.now(issuer))
+        issuers.hold().requireIssuers(caller.token());
+// The active key goes on until a place of backup.to has the next one, and while changes wait.
+        if (issuer.active().isDue(directory.now(issuer)) && issuers.hold().isNone()
                 && !caller.session().access().saving().isWaiting(issuer.next().id())) {
             issuers.rotate(caller.session(), issuer);
             issuer = directory.find(caller.token(), name).orElseThrow(IssuerDirectory::unknown);

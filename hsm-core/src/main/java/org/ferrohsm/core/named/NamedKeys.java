@@ -356,4 +356,7 @@ public record NamedKeys(
             throw Fault.SESSION_READ_ONLY.because("managing keys needs a read-write session");
         }
     }
+
+/** Whether changes wait because the store has another history. */
+public boolean areChangesHeld() { return !gate().hold().isNone(); }
 }

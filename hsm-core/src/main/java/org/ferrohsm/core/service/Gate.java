@@ -260,7 +260,8 @@ public final class Gate {
         return formats;
     }
 
-    Hold hold() { return audit.hold(); }
+    /** What waits because the store has another history. */
+public Hold hold() { return audit.hold(); }
 
 StateGuard states() {
         return states;

@@ -90,9 +90,9 @@ final class TruthCheck {
         if (again.isFault() && isContent) {
             world.fail(Check.TRUTH, "doctor reports no error although a use is refused", again.text());
         }
-        // One damaged token, or one new key that waits for its backup, must not take a node away from the others.
+        // One damaged token, or a key that waits for its backup or for another history, must not take a node away from the others.
         boolean isLocal = world.progress.harm() == ProgressCheck.Harm.CHANGED_ROWS
-                || again.text().contains("the new key cannot be used until");
+                || again.text().contains("the new key cannot be used until") || again.text().contains("Changes and approved uses wait");
         if (again.isFault() && isReady && !isLocal) {
             world.fail(Check.TRUTH, "a node is ready although a use is refused", again.text());
         }

@@ -98,4 +98,8 @@ public final class PostgresMaintenance {
     static Session connect(PostgresUrl url) {
         return new Connector(url, "maintenance").connect(Timeouts.BULK, session -> {});
     }
+
+/** See {@link org.ferrohsm.store.Stores#hasTables}. */
+public static boolean hasTables(String url) { PostgresUrl parsed = PostgresUrl.parse(url);
+ try (Session session = connect(parsed)) { return Schema.storedFormat(session, parsed) != 0; } }
 }

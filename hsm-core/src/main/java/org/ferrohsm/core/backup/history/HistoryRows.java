@@ -2,6 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.history;
 
+import java.util.function.Supplier;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.store.api.StoreException;
+
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -58,8 +63,14 @@ final class HistoryRows {
     }
 
     Settled stored(StoreReader tx) {
-        return entries.load(tx, Settled.ENTRY).orElse(Settled.NOTHING);
-    }
+        return unlessDamaged(() -> entries.load(tx, Settled.ENTRY).orElse(Settled.NOTHING), Settled.NOTHING); }
+
+/** After a rotation of the root key, reading a damaged entry fails. That must not keep the places from being compared. */
+private static <T> T unlessDamaged(Supplier<T> reading, T otherwise) {
+ try { return reading.get(); } catch (StoreException | HsmException e) {
+  if ((e instanceof HsmException known && Transactions.isDamagedRow(known)) || Stream.of(e, e.getCause()).anyMatch(cause -> cause instanceof StoreException store && store.kind() == StoreException.Kind.DAMAGED)) { return otherwise; }
+  throw e; }
+}
 
     /** Fails if another process has changed the entry since it was loaded. */
     void save(StoreWriter tx, Loaded before, Settled after) {
@@ -67,11 +78,11 @@ final class HistoryRows {
             throw Fault.FUNCTION_FAILED.because("another node has just dealt with the store's history: try again");
         }
         entries.save(tx, Settled.ENTRY, after);
-        traces(tx).without(after.excused(), after.head().count()).save(entries, tx);
+        if (!after.forks().equals(before.settled.forks()) || !after.excused().equals(before.settled.excused())) { traces(tx).without(after.excused(), after.head().count()).save(entries, tx); }
     }
 
     SharedTraces traces(StoreReader tx) {
-        return SharedTraces.load(entries, tx);
+        return unlessDamaged(() -> SharedTraces.load(entries, tx), SharedTraces.NONE);
     }
 
     void share(Collection<Trace> traces) { store.write(tx -> traces(tx).with(traces).save(entries, tx));
@@ -98,7 +109,7 @@ final class HistoryRows {
     /** An entry of the senders counts only if the log has its last chain, because it may have been kept while the rest was rewound. */
     Baseline baseline() {
         Settled settled = load().settled;
-        Stream<ChainEnd> sent = backups.chainsByEntry().stream()
+        Stream<ChainEnd> sent = unlessDamaged(backups::chainsByEntry, List.<List<ChainEnd>>of()).stream()
             .filter(ends -> ends.stream().map(ChainEnd::point).max(Comparator.comparingLong(LogPoint::count)).filter(last -> history.has(last) != LogHistory.Presence.NO).isPresent())
             .flatMap(List::stream);
         return new Baseline(audit.id(), history::has, settled.origin(), ChainEnd.byChain(Stream.concat(settled.chains().stream(), sent)), settled.ends(), Set.copyOf(settled.copies()));

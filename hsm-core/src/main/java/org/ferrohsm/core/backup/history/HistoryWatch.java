@@ -2,6 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.history;
 
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.store.api.StoreException;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -91,8 +95,7 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
     /** Looks before the first client is served. A store that is damaged or full still opens. */
     public void start() {
         attempt(() -> {
-            hasSharedNews();
-            CompletableFuture<?> reading = readPlaces();
+            hasSharedNews(); CompletableFuture<?> reading = readPlaces();
             if (!await(reading, PATIENCE) && looks.stream().anyMatch(look -> look.reader.hasSeenOther())) {
                 await(reading, LONG_PATIENCE);
             }
@@ -135,10 +138,10 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
 
     /** Reads the places now. */
     public Divergence look(boolean isPatient) {
-        hasGoneBack();
+        try { hasGoneBack();
         hasSharedNews();
         await(readPlaces(), isPatient ? LONG_PATIENCE : PATIENCE);
-        return judge();
+        return judge(); } catch (StoreException e) { throw Transactions.fault(e); }
     }
 
     private synchronized boolean hasGoneBack() {
@@ -172,7 +175,7 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
     }
 
     @Override public boolean explains(List<LogPoint> checkpoints, String sentence, boolean canBeVerified) {
-        if (Set.copyOf(rows.load().settled().excused()).containsAll(checkpoints)) {
+        if (areExcused(checkpoints)) {
             return true;
         }
         // A judgement in between would stop the keys before the places have been asked.
@@ -187,7 +190,13 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
         }
     }
 
-    /** A checkpoint whose records no place has would stop all keys if the store lost them. */
+    private boolean areExcused(List<LogPoint> checkpoints) {
+ try { return Set.copyOf(rows.load().settled().excused()).containsAll(checkpoints); } catch (HsmException | StoreException e) {
+ // The judgement that follows fails in the same way, and stops the keys.
+ return false; }
+}
+
+/** A checkpoint whose records no place has would stop all keys if the store lost them. */
     @Override public void beforeAnchoring(long size) {
         backups.sendFirst(size, PATIENCE);
     }
@@ -218,8 +227,12 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
     /** Imposes what follows from all that is known, and records what needs no person. */
     private synchronized Divergence judge() {
         hasNews.set(false);
-        HistoryRows.Loaded loaded = rows.load();
-        Divergence found = divergence(loaded.settled());
+        HistoryRows.Loaded loaded; Divergence found;
+try { loaded = rows.load(); found = divergence(loaded.settled()); } catch (RuntimeException e) {
+ // Whoever has rewound the database can also make a query fail.
+ if (!traces.isEmpty() || looks.stream().flatMap(look -> look.found().branches().stream()).anyMatch(Branch::isOpen)) {
+  history.impose(Hold.ofAll("the store has had another history, and cannot be compared with it")); }
+ throw e; }
         history.impose(isOff ? Hold.NONE : found.hold());
         attempt(() -> {
             share(found);

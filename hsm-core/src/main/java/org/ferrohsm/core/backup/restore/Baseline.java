@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.restore;
 
+import java.util.Map;
+import java.util.stream.Stream;
+
 import java.util.Collection;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -32,14 +35,31 @@ public record Baseline(UUID log, Function<LogPoint, LogHistory.Presence> has, Op
         REPLACEMENT
     }
 
-    /** Whether a state of a related log is part of this history. */
-    LogHistory.Presence shares(Relation relation, LogPoint point) {
-        return relation == Relation.SAME ? has.apply(point)
-            : point.count() <= (relation == Relation.REPLACED ? origin.orElseThrow().point().count() : 0) ? LogHistory.Presence.YES : LogHistory.Presence.NO;
-    }
+    /**
+ * How the logs of one store are related to this one. Restores order them, and only for two restores of one log does the clock.
+ *
+ * @param origins for each log that has a lineage, the origin that it names
+ */
+Optional<Relation> relationOf(UUID other, Map<UUID, Optional<RestoredFrom>> origins) {
+ if (other.equals(log)) { return Optional.of(Relation.SAME); }
+ if (leadsTo(origin, other, origins)) { return Optional.of(Relation.REPLACED); }
+ return Optional.ofNullable(origins.get(other)).flatMap(its -> its).filter(any -> !copies.contains(other)).map(its ->
+   leadsTo(Optional.of(its), log, origins) || origin.filter(own -> own.millis() >= its.millis()).isEmpty() ? Relation.REPLACEMENT : Relation.REPLACED);
+}
 
-    /** Whether these records were there when the restore ran, which has said that it passes over them. */
-    boolean hasPassedOver(Relation relation, Stretch records) {
-        return relation == Relation.REPLACED && records.millis() <= origin.orElseThrow().millis();
+private static boolean leadsTo(Optional<RestoredFrom> first, UUID ancestor, Map<UUID, Optional<RestoredFrom>> origins) {
+ return Stream.iterate(first, Optional::isPresent, from -> origins.getOrDefault(from.orElseThrow().log(), Optional.empty()))
+  .limit(origins.size() + 1L).anyMatch(from -> from.orElseThrow().log().equals(ancestor));
+}
+
+/** Whether a state of a related log is part of this history. */
+LogHistory.Presence shares(UUID other, LogPoint point) {
+ long restored = origin.filter(from -> from.log().equals(other)).map(from -> from.point().count()).orElse(0L);
+ return other.equals(log) ? has.apply(point) : point.count() <= restored ? LogHistory.Presence.YES : LogHistory.Presence.NO;
+}
+
+    /** Whether what was written at this time was there when the restore ran, which has said that it passes over it. */
+    boolean hasPassedOver(Relation relation, long millis) {
+        return relation == Relation.REPLACED && millis <= origin.orElseThrow().millis();
     }
 }

@@ -69,6 +69,8 @@ public record ChainStates(Place place, SealKeySource seals, Path scratch) {
             copy.map(ChainCopy::damage).ifPresent(problems::add);
             return copy.map(this::read);
         } catch (DamagedChainException | HsmException e) {
+// A full disk here says nothing about the chain.
+if (e instanceof HsmException local && local.fault() != Fault.DATA_INVALID) { throw local; }
             problems.add(String.valueOf(e.getMessage()));
             return Optional.empty();
         }

@@ -2,6 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.restore;
 
+import java.util.LinkedHashMap;
+import java.util.function.Function;
+import org.ferrohsm.core.backup.RestoredFrom;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -61,7 +65,7 @@ public final class HistoryReader {
     /** The chains that have been found to have another history. */
     private final Map<String, ChainRecords> others = new HashMap<>();
 
-    private volatile boolean hasSeenOther;
+    private final Map<UUID, Optional<RestoredFrom>> origins = new HashMap<>(); private volatile boolean hasSeenOther;
 
     /** {@code keys} are the baseline's, and stay the caller's. {@code unsealer} opens the chains that have another root key. */
     public HistoryReader(Place place, Supplier<RootKeys> keys, Supplier<SealKeySource> unsealer, Supplier<Path> scratch) {
@@ -92,9 +96,13 @@ public final class HistoryReader {
 
     public Found read(Baseline baseline, Depth depth) throws IOException {
         Found found = Found.nothing();
-        for (String log : place.folders("")) {
-            List<String> chains = place.folders(log + "/").stream().map(chain -> log + "/" + chain).filter(chain -> firstFile(chain).isPresent()).toList();
-            Baseline.Relation relation = relation(baseline, log, chains).orElse(null);
+        Map<UUID, List<String>> logs = new LinkedHashMap<>();
+for (String log : place.folders("")) { for (String chain : place.folders(log + "/")) {
+  firstFile(log + "/" + chain).ifPresent(file -> logs.computeIfAbsent(file.log(), first -> new ArrayList<>()).add(log + "/" + chain)); } }
+readOrigins(logs, baseline.log());
+for (Map.Entry<UUID, List<String>> log : logs.entrySet()) {
+ List<String> chains = log.getValue();
+ Baseline.Relation relation = baseline.relationOf(log.getKey(), origins).orElse(null);
             for (int i = 0; relation != null && i < chains.size(); i++) {
                 String chain = chains.get(i);
                 found.listed.add(chain);
@@ -117,20 +125,14 @@ public final class HistoryReader {
         return ChainFile.parse(chain + "/0000000000.backup");
     }
 
-    private Optional<Baseline.Relation> relation(Baseline baseline, String log, List<String> chains) throws IOException {
-        if (log.equals(baseline.log().toString())) {
-            return Optional.of(Baseline.Relation.SAME);
-        }
-        if (baseline.origin().filter(origin -> origin.log().toString().equals(log)).isPresent()) {
-            return Optional.of(Baseline.Relation.REPLACED);
-        }
-        for (String chain : chains.subList(Math.max(0, chains.size() - 2), chains.size())) {
-            if (!baseline.copies().contains(UUID.fromString(log)) && ChainRecords.lineage(place, chain, keys.get()).flatMap(Lineage::origin).filter(origin -> origin.log().equals(baseline.log())).isPresent()) {
-                return Optional.of(Baseline.Relation.REPLACEMENT);
-            }
-        }
-        return Optional.empty();
-    }
+    /** The newest chain may be unfinished, so the one before it is asked too. */
+private void readOrigins(Map<UUID, List<String>> logs, UUID own) throws IOException {
+ for (Map.Entry<UUID, List<String>> log : logs.entrySet()) {
+  List<String> chains = log.getValue();
+  for (String chain : chains.subList(Math.max(0, chains.size() - 2), chains.size())) {
+   if (!log.getKey().equals(own) && !origins.containsKey(log.getKey())) {
+    ChainRecords.lineage(place, chain, keys.get()).ifPresent(lineage -> origins.put(log.getKey(), lineage.origin())); } } }
+}
 
     private boolean isDue(@Nullable ChainEnd known, Depth depth, boolean isWatched) throws IOException {
         if (known == null || (known.isOwn() ? others.containsKey(known.chain()) : depth != Depth.NEW && isWatched)) {
@@ -141,11 +143,15 @@ public final class HistoryReader {
     }
 
     private void compare(Baseline baseline, Baseline.Relation relation, ListedChain chain, Found found) throws IOException {
-        ChainRecords reader = others.computeIfAbsent(chain.name(), name -> new ChainRecords(keys, seals, scratch));
-        Predicate<LogPoint> isShared = point -> baseline.shares(relation, point) == LogHistory.Presence.YES;
-        Predicate<Stretch> endsShared = file -> baseline.hasPassedOver(relation, file) || isShared.test(file.end());
+        if (relation == Baseline.Relation.REPLACED && baseline.hasPassedOver(relation, chain.lastTime().toEpochMilli())) {
+ // It is not opened, because its root key may be long gone.
+ found.own.add(new ChainEnd(chain.name(), chain.lastNumber(), LogPoint.START, true)); return; }
+Function<LogPoint, LogHistory.Presence> presence = point -> baseline.shares(chain.first().log(), point);
+ChainRecords reader = others.computeIfAbsent(chain.name(), name -> new ChainRecords(keys, seals, scratch));
+        Predicate<LogPoint> isShared = point -> presence.apply( point) == LogHistory.Presence.YES;
+        Predicate<Stretch> endsShared = file -> baseline.hasPassedOver(relation, file.millis()) || isShared.test(file.end());
         List<String> problems = new ArrayList<>();
-        NavigableMap<Long, Stretch> files = reader.readBack(chain, endsShared, file -> isEnough(baseline, relation, file), problems);
+        NavigableMap<Long, Stretch> files = reader.readBack(chain, endsShared, file -> baseline.hasPassedOver(relation, file.millis()) || isEnough(presence.apply(file.start())), problems);
         Optional<Lineage> lineage = ChainRecords.lineage(place, chain.name(), keys.get());
         if (files.isEmpty()) {
             lineage.ifPresent(known -> files.put(0L, Stretch.empty(known.head(), known.node(), known.millis())));
@@ -157,14 +163,14 @@ public final class HistoryReader {
         if (last == null || endsShared.test(last)) {
             others.remove(chain.name());
             Optional.ofNullable(last).ifPresent(end -> found.own.add(new ChainEnd(chain.name(), files.lastKey(), end.end(), true)));
-        } else if (baseline.shares(relation, last.end()) == LogHistory.Presence.ARCHIVED) {
+        } else if (presence.apply( last.end()) == LogHistory.Presence.ARCHIVED) {
             if (!baseline.settled().contains(last.end())) {
                 found.doubts.put(chain.name(), "it ends among records that have been archived");
             }
         } else {
             Stretch all = Stretch.join(new ArrayDeque<>(files.values()));
             Stretch first = files.firstEntry().getValue();
-            Optional<LogPoint> fork = baseline.hasPassedOver(relation, first) ? Optional.of(first.end()) : fork(baseline, relation, all);
+            Optional<LogPoint> fork = baseline.hasPassedOver(relation, first.millis()) ? Optional.of(first.end()) : fork(presence, all);
             LogPoint from = fork.or(() -> lineage.stream().flatMap(known -> known.earlier().stream())
                     .filter(end -> end.isOwn() && end.chain().startsWith(chain.first().log().toString()))
                     .map(ChainEnd::point).sorted(Comparator.comparingLong(point -> -point.count())).filter(isShared).findFirst())
@@ -174,12 +180,7 @@ public final class HistoryReader {
         }
     }
 
-    private boolean isEnough(Baseline baseline, Baseline.Relation relation, Stretch file) {
-        boolean isEnough = baseline.hasPassedOver(relation, file) || !mayDiffer(baseline.shares(relation, file.start()));
-        if (!isEnough) {
-            hasSeenOther = true;
-        }
-        return isEnough;
+    private boolean isEnough(LogHistory.Presence start) { if (mayDiffer(start)) { hasSeenOther = true; } return !mayDiffer(start);
     }
 
     private static boolean mayDiffer(LogHistory.Presence presence) {
@@ -187,17 +188,17 @@ public final class HistoryReader {
     }
 
     /** The last state among these records that the baseline has had. */
-    private static Optional<LogPoint> fork(Baseline baseline, Baseline.Relation relation, Stretch records) {
+    private static Optional<LogPoint> fork(Function<LogPoint, LogHistory.Presence> presence, Stretch records) {
         long low = records.start().count();
         for (long high = records.end().count(); high - low > 1; ) {
             long middle = (low + high) / 2;
-            if (mayDiffer(baseline.shares(relation, records.at(middle)))) {
+            if (mayDiffer(presence.apply( records.at(middle)))) {
                 high = middle;
             } else {
                 low = middle;
             }
         }
-        return Optional.of(records.at(low)).filter(point -> baseline.shares(relation, point) == LogHistory.Presence.YES);
+        return Optional.of(records.at(low)).filter(point -> presence.apply( point) == LogHistory.Presence.YES);
     }
 
     /** After a pruning, no record links a chain to the one before it, but its lineage does. */

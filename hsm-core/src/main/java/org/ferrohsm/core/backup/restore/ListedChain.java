@@ -74,8 +74,9 @@ record ListedChain(Place place, ChainFile first, NavigableMap<Long, Long> sizes,
 
     /** For people who choose between chains. */
     String lastWritten() throws IOException {
-        return "last written at "
-                + header(lastNumber())
+        return "last written at " + lastTime(); }
+
+Instant lastTime() throws IOException { return header(lastNumber())
                         .map(last -> Instant.ofEpochMilli(last.millis()))
                         .orElseGet(this::began);
     }

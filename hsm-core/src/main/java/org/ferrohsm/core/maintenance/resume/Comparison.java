@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.maintenance.resume;
 
+import org.ferrohsm.store.api.StoreWriter;
+
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -42,7 +44,7 @@ final class Comparison {
     private final List<AuditRecord> theirs;
     private final List<String> obstacles = new ArrayList<>();
     private Optional<TokenStore> theirRows = Optional.empty();
-    private Optional<TokenStore> baseRows = Optional.empty();
+    private Optional<TokenStore> baseRows = Optional.empty(); private Optional<String> whyUnread = Optional.empty();
 
     Comparison(ResumeParts parts, Optional<Branch> branch, List<Trace> unknown) {
         this.parts = parts;
@@ -67,18 +69,27 @@ final class Comparison {
         ChainStates states = parts.watch().states(other);
         try {
             ChainStates.State state = states.at(other.chains().get(0));
-            if (state.rows().read(tx -> tx.tokens().stream().anyMatch(row -> parts.coverage().compare(tx, row, state.logged().getOrDefault(row.id(), TokenSummary.NONE)).isPresent()))) {
-                throw Fault.DATA_INVALID.because("they are not what its audit log says");
+            if (state.rows().write(tx -> tx.tokens().stream().anyMatch(row -> differs(tx, row, state.logged().getOrDefault(row.id(), TokenSummary.NONE))))) {
+                throw Fault.DATA_INVALID.because("its rows are not what its audit log says");
             }
             theirRows = Optional.of(state.rows());
         } catch (HsmException e) {
-            obstacles.add("its rows, because " + e.getMessage());
+            if (e.fault() != Fault.DATA_INVALID) { throw e; }
+whyUnread = Optional.ofNullable(e.getMessage());
+obstacles.add("its keys and rights, because its chain is damaged or does not open");
             return;
         }
         baseRows = states.before(other.log(), other.since().count(), point -> isBase(other, point)).map(ChainStates.State::rows);
     }
 
-    /** A file rarely ends exactly at the fork. An earlier one is as good if no key or right has changed in between. */
+    private boolean differs(StoreWriter tx, TokenRow token, TokenSummary logged) {
+ try { return parts.coverage().compare(tx, token, logged).isPresent(); } catch (HsmException damaged) { return true; }
+}
+
+/** Why the other history's rows could not be read. */
+Optional<String> whyUnread() { return whyUnread; }
+
+/** A file rarely ends exactly at the fork. An earlier one is as good if no key or right has changed in between. */
     private boolean isBase(Branch other, LogPoint point) {
         return point.equals(other.since()) || (isFirstFork(other) && parts.store().read(tx -> changesAfter(tx, point))
             .filter(changes -> changes.stream().noneMatch(record -> record.seq() < other.from().count() && Impact.of(record.event()).isLasting())).isPresent());

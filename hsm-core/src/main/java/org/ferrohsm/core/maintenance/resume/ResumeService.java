@@ -36,7 +36,7 @@ public record ResumeService(ResumeParts parts) {
             lines.add("that history is in the chain " + branch.chains().get(0).chain() + " of " + branch.place());
         });
         other.unknown.stream().limit(1).map(Trace::sentence).forEach(lines::add);
-        lines.addAll(parts.watch().unread());
+        other.whyUnread().ifPresent(lines::add); lines.addAll(parts.watch().unread());
         lines.addAll(parts.watch().doubts());
         return lines;
     }
@@ -102,7 +102,9 @@ public record ResumeService(ResumeParts parts) {
     private static void requirePossible(Comparison other, List<TokenPlan> plans, OtherHistory.Choice choice, List<TokenAccess> logins) {
         choice.requirePossible(other.canBeTaken(), obstacles(other, plans));
         for (TokenPlan plan : plans) {
-            if (plan.needsLogin() && login(plan, logins).isEmpty()) {
+            if (plan.dropsRules() && other.whyUnread().isPresent()) {
+throw Fault.ACTION_PROHIBITED.because("the other history has changed the policy or the approvers of " + plan.title() + ", so votes here are not enough while its chain cannot be read: mend the chain, or restore (docs/runbooks/history.md)"); }
+if (plan.needsLogin() && login(plan, logins).isEmpty()) {
                 throw Fault.USER_NOT_LOGGED_IN.because("moving destroyed keys to the trash needs the user PIN of " + plan.title());
             }
         }

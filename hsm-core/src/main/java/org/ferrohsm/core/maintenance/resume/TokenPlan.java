@@ -44,7 +44,7 @@ final class TokenPlan {
     private final Comparison comparison;
     private final List<AuditRecord> changes;
     private final boolean takes;
-    private final boolean exists;
+    private final boolean exists; private final boolean hasOtherRules;
     private final Set<String> obstacles = new LinkedHashSet<>();
     private Optional<Merge> merge = Optional.empty();
     private Optional<TokenRow> added = Optional.empty();
@@ -58,7 +58,9 @@ final class TokenPlan {
         this.changes = comparison.theirs().stream().filter(record -> token.equals(record.event().token())).toList();
         this.takes = takes;
         this.exists = tx.token(token).isPresent();
-        if (takes && isConcerned()) {
+        this.hasOtherRules = has(AuditAction.POLICY_CHANGE) || has(AuditAction.PEOPLE_CHANGE)
+ || (exists && !comparison.isComplete() && sides.map(Sides::swapped).filter(BookMerge::hasOwnRules).isPresent());
+if (takes && isConcerned()) {
             sides.ifPresent(this::plan);
         }
     }
@@ -138,7 +140,7 @@ final class TokenPlan {
 
     /** Whether the other history has a policy or people that this one does not get. */
     boolean dropsRules() {
-        return exists && merge.map(all -> all.book.leavesRules()).orElseGet(() -> has(AuditAction.POLICY_CHANGE) || has(AuditAction.PEOPLE_CHANGE));
+        return exists && merge.map(all -> all.book.leavesRules()).orElse(hasOtherRules);
     }
 
     Resumption resumption(Requester requester) {
