@@ -23,6 +23,7 @@ from pathlib import Path
 from typing import Any
 
 import auditlog
+import forks
 import gitanchor
 import p256
 import pinning
@@ -77,15 +78,15 @@ class File:
         self.digest = hashlib.sha256()
         self.kind = self.ahead.partition(" ")[0].removeprefix("ferrohsm-audit-")
         version, _, name = self.take("ferrohsm-audit-" + self.kind).partition(" ")
-        require(version == "1" or (version == "2" and self.kind != "samples"), "this is no file of version 1 or 2")
-        self.has_sizes = version == "2"
+        require(version == "1" or (version in ("2", "3") and self.kind != "samples"), "this is no file of version 1, 2 or 3")
+        self.version = version
         self.log = uuid.UUID(name).bytes
         self.origin = f"ferrohsm/audit/{name}\n"
         note = unbase64(self.take("checkpoint")).decode()
         head = verifier.genuine(note, keys)
         require(head and note.startswith(self.origin), "the checkpoint is not genuine")
         self.size, self.root = head
-        self.signed = signed_millis(note, keys)
+        self.signed = forks.date(note, keys, -1)
 
     @staticmethod
     def read(path: str) -> Iterator[str]:
@@ -135,12 +136,19 @@ class File:
             require(later.seq > earlier.seq and later["from"] == begins, "a tally is missing")
         return tallies
 
+    def other_histories(self) -> list[forks.Fork]:
+        if self.version != "3":
+            return []
+        found = [forks.of(self.proven(*text.split(" ")).fields) for text in self.take_all("fork")]
+        require(found and all(fork and fork.is_own for fork in found), "a fork of this log is missing")
+        return [fork for fork in found if fork]
+
     def roots(self, tallies: list[Proven]) -> dict[int, bytes]:
         """The log's root at each size for which the file proves it."""
         roots = {self.size: self.root} | {tally.seq + 1: tally.root_after for tally in tallies}
-        size = 0
+        size, has_sizes = 0, self.version == "2" or (self.version == "3" and self.ahead.startswith("size "))
         subtrees: list[tuple[int, bytes]] = []
-        while self.has_sizes and size < self.size:
+        while has_sizes and size < self.size:
             number, text = self.take("size").split(" ")
             require(re.fullmatch("[1-9][0-9]*", number) and size < int(number) <= self.size, "a size is out of order")
             hashes = unbase64(text)
@@ -294,13 +302,6 @@ def check_summary(file: File, tallies: list[Proven]) -> list[str]:
     ]
 
 
-def signed_millis(note: str, keys: list[Any]) -> int:
-    """The time in the ML-DSA signature, or -1 if there is none."""
-    dated = [key.id for key in keys if key.kind == key.ML_DSA_44]
-    signatures = (base64.b64decode(line.split(" ")[2]) for line in note.splitlines()[4:])
-    return next((1000 * int.from_bytes(each[4:12], "big") for each in signatures if each[:4] in dated), -1)
-
-
 def with_closed(path: str, origin: str) -> Iterator[str]:
     """The notes of a file anchor, after those of its closed parts."""
     anchor = Path(path)
@@ -313,11 +314,16 @@ def with_closed(path: str, origin: str) -> Iterator[str]:
 def anchored(file: File, path: str, keys: list[Any]) -> Iterator[pinning.Checkpoint]:
     for note in gitanchor.notes(path, file.origin) if Path(path).is_dir() else with_closed(path, file.origin):
         if head := note.startswith(file.origin) and verifier.genuine(note, keys):
-            yield pinning.Checkpoint(head[0], head[1], signed_millis(note, keys))
+            yield pinning.Checkpoint(head[0], head[1], forks.date(note, keys, -1))
 
 
 def has_earlier_leases(first: Proven) -> bool:
     return bool(first["from"] and (first.fields[19].get("version", 1) < 2 or first["since"] % pinning.DAY))
+
+
+def has_lost_records(fork: forks.Fork, first: Proven, last: Proven) -> bool:
+    is_later = fork.recorded >= first["since"] or (not fork.is_repeated and fork.seq >= first["from"])
+    return bool(fork.shared <= last.seq and is_later)
 
 
 def check(options: argparse.Namespace) -> list[str]:
@@ -327,17 +333,20 @@ def check(options: argparse.Namespace) -> list[str]:
     require(all(other.log == file.log for other in others), "the samples are from another log")
     require(file.kind == "disclosure" or (file.kind == "summary" and not others), "give a disclosure or a summary")
     samples, tallies = [row for other in others for row in sampled_rows(other)], file.tallies()
-    roots = file.roots(tallies)
+    histories, roots = file.other_histories(), file.roots(tallies)
     proved = check_summary(file, tallies) if file.kind == "summary" else check_disclosure(file, tallies, samples)
     if options.anchor:
         require(any(key.kind == key.ML_DSA_44 for key in keys), "the keys cannot date a checkpoint")
         period = [pinning.Tally(each.seq, each["from"], each["before"], each["since"], each["until"]) for each in tallies]
         pins = pinning.Pinning(period, roots, file.size, file.signed)
         for path in options.anchor:
-            pins.compare(anchored(file, path, keys))
+            pins.compare(anchored(file, path, keys), histories)
         proved += pins.result()
     else:
         proved.append("reservation no-anchor")
+    proved += map(str, histories)
+    if any(has_lost_records(fork, tallies[0], tallies[-1]) for fork in histories):
+        proved.append("reservation lost-records")
     if has_earlier_leases(tallies[0]) and (file.kind == "disclosure" or any(":plain " in claim for claim in proved)):
         proved.append("reservation earlier-leases")
     return [f"period {tallies[0]['since']} {tallies[-1]['until']}", *proved]

@@ -6,6 +6,8 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from datetime import date, timedelta
 
+from forks import Fork
+
 MINUTE = 60_000
 DAY = 86_400_000
 
@@ -46,13 +48,15 @@ class Pinning:
         self.reservations: set[str] = set()
         self.largest = 0
 
-    def compare(self, anchor: Iterable[Checkpoint]) -> None:
+    def compare(self, anchor: Iterable[Checkpoint], forks: list[Fork]) -> None:
         reached, longest = 0, 0
         for checkpoint in anchor:
             size, signed = checkpoint.size, checkpoint.signed if checkpoint.signed >= 0 else reached
             arrived = max(reached, signed)
             if arrived < self.until + 366 * DAY:
                 reached = arrived
+            if self.roots.get(size) != checkpoint.root and any(fork.excuses(size, checkpoint.root, signed) for fork in forks):
+                continue
             if size not in self.roots:
                 self.weigh_unproved(checkpoint, signed)
                 self.arrivals.append((arrived, 0))

@@ -4,20 +4,22 @@
 """A second verifier of audit logs, written from docs/spec/audit.md, approval.md and apply.md alone.
 
 Standard library, the openssl command for Ed25519 signatures and, where there is one that knows ML-DSA, the package
-`cryptography`. Needs auditlog.py and approvals.py beside it. Usage:
+`cryptography`. Needs auditlog.py, approvals.py and forks.py beside it. Usage:
 
     verify.py EXPORT... [--key FILE] [--anchor FILE]... [--vkey TEXT]... [--request FILE]... [--vote FILE]...
 
-Prints "OK <count>" or "<DAMAGE> <record>" for each export, and what the log says of each request for approval and each
-vote. Ends with 0 if all is right, with the damage's code (docs/spec/audit.md) if there is one export, else with 1.
+Prints "OK <count>" or "<DAMAGE> <record>" for each export, its forks, and what the log says of each request for approval
+and each vote. Ends with 0 if all is right, with the damage's code (docs/spec/audit.md) if there is one export, else with 1.
 """
 import argparse
 import base64
+import heapq
 import hmac
 import re
 import sys
 import uuid
 
+import forks
 from approvals import Governance, papers
 from auditlog import EPOCH, HEAD_FIELDS, CheckpointKey, Keys, NotCanonical, Tree, fields, leaf_hash, mac, notes, record
 
@@ -64,37 +66,48 @@ def genuine(text, keys):
 class Checkpoints:
     """The checkpoints of one source, each compared when the log reaches its size."""
 
-    def __init__(self, texts, run):
-        self.texts, self.run, self.waiting = iter(texts), run, None
-        self.compared = self.archived = False
+    def __init__(self, texts, run, is_anchor):
+        self.texts, self.run, self.is_anchor = iter(texts), run, is_anchor
+        self.waiting, self.suspects, self.forged = [], [], []
+        self.compared = self.archived = self.unordered = False
 
-    def advance(self):
+    def read(self):
+        """Reads all at the first call: after a fork, this history's checkpoints come behind larger ones."""
+        largest, signed = 0, -1
         for text in self.texts:
             if self.run.log is None or text.startswith("ferrohsm/audit/%s\n" % uuid.UUID(bytes=self.run.log)):
-                self.waiting = genuine(text, self.run.trusted)
-                if self.waiting:
-                    return True
-                if not self.run.given:
-                    self.run.wrong("CHECKPOINT_INVALID")
-        return False
+                head = genuine(text, self.run.trusted)
+                if head and head[0] < self.run.first:
+                    self.archived = True
+                elif head:
+                    largest, signed = max(largest, head[0]), forks.date(text, self.run.trusted, signed)
+                    heapq.heappush(self.waiting, (*head, signed, head[0] < largest))
+                    self.compared, self.unordered = True, self.unordered or head[0] < largest
+                elif self.is_anchor and not self.run.given:
+                    self.forged.append((int(text.split("\n")[1]), b"\0", forks.date(text, [], -1)))
 
     def compare(self):
-        while (self.waiting or self.advance()) and self.waiting[0] <= self.run.count:
-            (size, root), self.waiting = self.waiting, None
-            if size < self.run.first:
-                self.archived = True
-                continue
-            self.compared = True
-            if size < self.run.count:
-                self.run.wrong("CHECKPOINT_INVALID")
-            elif root != self.run.tree.root():
-                self.run.wrong("CHECKPOINT_MISMATCH")
+        self.read()
+        while self.waiting and self.waiting[0][0] <= self.run.count:
+            checkpoint = heapq.heappop(self.waiting)
+            if checkpoint[:2] != (self.run.count, self.run.tree.root()):
+                self.suspects.append(checkpoint)
 
     def end(self):
         self.compare()
-        if self.waiting:
-            self.run.wrong("CHECKPOINT_AHEAD")
-        elif not self.compared:
+        forked = any(fork.is_own for fork in self.run.forks)
+        for size, root, signed, behind in self.suspects + self.waiting:
+            if self.is_anchor and any(fork.excuses(size, root, signed) for fork in self.run.forks):
+                continue
+            if size > self.run.count:
+                self.run.wrong("CHECKPOINT_AHEAD")
+            elif forked or not behind:
+                self.run.wrong("CHECKPOINT_MISMATCH")
+        if self.forged and not any(all(fork.excuses(*each) for each in self.forged) for fork in self.run.forks):
+            self.run.wrong("CHECKPOINT_INVALID")
+        if self.unordered and not forked:
+            self.run.wrong("CHECKPOINT_INVALID")
+        if not self.compared:
             self.run.wrong("CHECKPOINT_MISSING" if self.archived else "CHECKPOINT_INVALID")
 
 
@@ -189,8 +202,9 @@ class Verification:
         self.log = keys.log if keys else export.log
         self.first, self.count, self.last = 0, 0, bytes(32)
         self.tree, self.meaning = Tree(), Meaning()
-        own = [] if export.checkpoint is None else [[export.checkpoint]]
-        self.sources = [Checkpoints(texts, self) for texts in own + [notes(anchor) for anchor in anchors]]
+        own = [] if export.checkpoint is None else [Checkpoints([export.checkpoint], self, False)]
+        self.sources = own + [Checkpoints(notes(anchor), self, True) for anchor in anchors]
+        self.forks = []
 
     def wrong(self, kind):
         self.meaning.wrong(kind, self.count)
@@ -249,6 +263,8 @@ class Verification:
         self.learn(value)
         self.last, self.count = leaf, n + 1
         self.meaning.see(n, value, self.first)
+        if fork := forks.of(value):
+            self.forks.append(fork)
         self.tree.add(leaf)
         self.compare()
 
@@ -368,6 +384,8 @@ def main():
         except Damage as damage:
             print(damage.kind, damage.seq)
             result = CODES[damage.kind] if len(options.export) == 1 else 1
+        for fork in verification.forks:
+            print(fork)
     return result
 
 

@@ -7,12 +7,27 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.ferrohsm.audit.record.RecordedFork;
 import org.ferrohsm.audit.verify.Coverage;
 import org.ferrohsm.core.anchor.AnchorCopies;
 
 /** The evidence that is missing, as JSON. */
 final class AnchorFields {
     private AnchorFields() {}
+
+    static List<Map<String, Object>> forks(List<RecordedFork> forks) {
+        return forks.stream()
+                .<Map<String, Object>>map(each -> new TreeMap<>(Map.of(
+                        "seq", each.seq(),
+                        "recorded", each.recorded().toString(),
+                        "repeated", each.isRepeated(),
+                        "log", each.fork().log().toString(),
+                        "from", each.fork().from(),
+                        "end", each.fork().end(),
+                        "head", each.fork().head(),
+                        "outcome", each.fork().outcome().toString())))
+                .toList();
+    }
 
     static Map<String, Object> of(List<Coverage.Gap> gaps, List<AnchorCopies.Unread> unread) {
         return new TreeMap<>(Map.of(

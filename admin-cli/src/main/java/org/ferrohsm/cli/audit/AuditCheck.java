@@ -133,16 +133,18 @@ public final class AuditCheck extends Verb {
             return true;
         }
         ProofReader file = whole.get(0);
+        Period period;
         if (isDisclosure) {
-            Period period = disclosure(file, samples);
+            period = disclosure(file, samples);
             conclude(period, pin(period, file, evidence), period.earlierLeases(), unread);
         } else {
             Summary summary = Summary.check(file);
-            Pinning.Pinned pinned = pin(summary.period(), file, evidence);
+            period = summary.period();
+            Pinning.Pinned pinned = pin(period, file, evidence);
             show(file, summary, pinned);
-            conclude(summary.period(), pinned, summary.earlierLeases(), unread);
+            conclude(period, pinned, summary.earlierLeases(), unread);
         }
-        SeenCheckpoints.Result seen = copies.compareWithEarlierRuns(file.log(), Long.MAX_VALUE);
+        SeenCheckpoints.Result seen = copies.compareWithEarlierRuns(file.log(), Long.MAX_VALUE, period.forks());
         seen.remarks().forEach(invocation::remark);
         lost.addAll(seen.lost());
         lines.addAll(LIMITS);
@@ -175,7 +177,8 @@ public final class AuditCheck extends Verb {
     private Period disclosure(ProofReader file, List<Samples.Sample> samples) {
         Disclosure disclosure = Disclosure.check(file, samples, count, new SecureRandom());
         String records = PeriodOptions.number(disclosure.period().records());
-        lines.add("OK: complete: " + records + " of " + records + " records of log " + file.log() + ", "
+        String verdict = disclosure.period().lostRecords().isPresent() ? "OK, but records can be lost: " : "OK: complete: " + records + " of ";
+        lines.add(verdict + records + " records of log " + file.log() + ", "
                 + PeriodOptions.span(disclosure.period()) + ".");
         fields.put(
                 "columns", disclosure.columns().stream().map(Column::toString).toList());
@@ -223,7 +226,9 @@ public final class AuditCheck extends Verb {
                     + ", and says nothing about earlier times.");
             fields.put("began", period.since().toString());
         }
+        period.forks().forEach(fork -> lines.add("FORK: " + fork.sentence()));
         List<String> reservations = new ArrayList<>();
+        period.lostRecords().ifPresent(reservations::add);
         if (pinned.seen() == 0) {
             reservations.add(
                     "No anchor was given, so whoever has the log's keys could have forged all of this: add --anchor.");
@@ -240,7 +245,7 @@ public final class AuditCheck extends Verb {
 
     private void showPins(Period period, Pinning.Pinned pinned) {
         lines.add("Compared " + PeriodOptions.number(pinned.matched()) + " of the "
-                + Plural.of(pinned.seen(), "anchored checkpoint") + " of this log, and none contradicts the file.");
+                + Plural.of(pinned.seen(), "anchored checkpoint") + " of this log, and none contradicts the file" + (period.forks().isEmpty() ? "." : ", apart from those that a fork excuses."));
         if (pinned.reservations().isEmpty()) {
             lines.add("The anchor pins the tallies up to " + PeriodOptions.time(period.until())
                     + ", and got each day by the end of the next.");

@@ -89,6 +89,7 @@ public final class AuditDisclose extends Verb {
                 (log, anchors) -> write(text ->
                         written.add(Disclosure.write(log, period.since(), period.until(), columns, anchors, text))));
         Period done = written.get(0);
+        done.lostRecords().ifPresent(invocation::remark);
         report(
                 PeriodOptions.number(done.records()) + " rows, " + PeriodOptions.span(done) + ",",
                 period.report(invocation, done));

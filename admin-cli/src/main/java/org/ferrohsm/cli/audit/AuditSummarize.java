@@ -83,6 +83,7 @@ public final class AuditSummarize extends Verb {
         List<String> lines =
                 new ArrayList<>(List.of("Wrote " + out + ". It proves, " + PeriodOptions.span(summary.period()) + ":"));
         summary.sentences().forEach(sentence -> lines.add("- " + sentence));
+        summary.period().lostRecords().ifPresent(lines::add);
         summary.earlierLeases().ifPresent(lines::add);
         invocation.output().statement(lines, fields);
     }

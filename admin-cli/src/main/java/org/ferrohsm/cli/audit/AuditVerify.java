@@ -143,7 +143,7 @@ public final class AuditVerify implements Callable<Integer> {
             return List.of();
         }
         SeenCheckpoints.Result seen =
-                copies.compareWithEarlierRuns(report.log(), files.isEmpty() ? report.count() : Long.MAX_VALUE);
+                copies.compareWithEarlierRuns(report.log(), files.isEmpty() ? report.count() : Long.MAX_VALUE, report.forks());
         seen.remarks().forEach(invocation::remark);
         return seen.lost();
     }

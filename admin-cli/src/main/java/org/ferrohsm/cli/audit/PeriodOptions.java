@@ -153,6 +153,10 @@ final class PeriodOptions {
         fields.put("until", period.until().toString());
         fields.put("tallies", period.tallies());
         fields.put("records", period.records());
+        if (!period.forks().isEmpty()) {
+            fields.put("forks", AnchorFields.forks(period.forks()));
+        }
+        period.lostRecords().ifPresent(why -> fields.put("lostRecords", why));
         return fields;
     }
 

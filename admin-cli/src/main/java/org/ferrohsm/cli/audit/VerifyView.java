@@ -53,6 +53,7 @@ record VerifyView(
         if (report.unlisted() > 0) {
             lines.add("Not listed: " + Plural.of(report.unlisted(), "more finding") + " of the same kinds.");
         }
+        report.forks().forEach(fork -> lines.add("FORK: " + fork.sentence()));
         if (report.first() > 0) {
             lines.add(
                     "Not checked: the archived " + records(0, report.first()) + ". Give the archives with --archive.");
@@ -103,6 +104,7 @@ record VerifyView(
                 + Plural.of(anchor.matched(), "matching checkpoint")
                 + (anchor.matched() == 0 ? "" : " for " + records(0, anchor.covered()))
                 + (anchor.archived() == 0 ? "" : "; " + anchor.archived() + " not compared without the archives")
+                + (anchor.excused() == 0 ? "" : "; " + anchor.excused() + " from another history that is on record")
                 + (anchor.ignored() == 0
                         ? ""
                         : "; " + anchor.ignored()
@@ -153,6 +155,7 @@ record VerifyView(
         fields.put("anchored", report.anchored());
         fields.put("anchors", report.anchors().stream().map(VerifyView::fields).toList());
         fields.putAll(AnchorFields.of(report.gaps(), unread));
+        fields.put("forks", AnchorFields.forks(report.forks()));
         if (!lost.isEmpty()) {
             fields.put("lostCheckpoints", lost);
         }
@@ -197,6 +200,8 @@ record VerifyView(
                 anchor.covered(),
                 "archived",
                 anchor.archived(),
+                "excused",
+                anchor.excused(),
                 "ignored",
                 anchor.ignored()));
     }

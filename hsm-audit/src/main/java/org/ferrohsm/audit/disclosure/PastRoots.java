@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class PastRoots {
     static final PastRoots NONE = new PastRoots(new long[0], new byte[0]);
 
-    private static final String KEYWORD = "size";
+    static final String KEYWORD = "size";
 
     /** Two years of a checkpoint in every minute. */
     private static final int MOST = 1 << 20;
@@ -60,7 +60,7 @@ final class PastRoots {
         LongStream.Builder all = LongStream.builder();
         for (CheckpointFile anchor : anchors) {
             AnchorComparison notes = new AnchorComparison(anchor, verifier);
-            for (var kept = notes.next(Long.MAX_VALUE, log); kept != null; kept = notes.next(Long.MAX_VALUE, log)) {
+            for (var kept = notes.next(log); kept != null; kept = notes.next(log)) {
                 all.add(kept.size());
             }
         }

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.audit.record.RecordedFork;
 import org.ferrohsm.audit.tally.Counter;
 import org.ferrohsm.audit.tally.Tally;
 import org.ferrohsm.audit.tally.Totals;
@@ -24,6 +25,8 @@ import org.ferrohsm.store.api.AuditRow;
 /** Tallies that join without a gap, each with the proof that it is in the log. */
 public final class Period {
     private static final int MOST_TALLIES = 50_000;
+    private static final int MOST_FORKS = 50_000;
+    private static final int FORMAT_WITH_FORKS = 3;
 
     /** A tally, and the record that it is. */
     record Part(Tally tally, ProvenRecord proven) {
@@ -45,23 +48,31 @@ public final class Period {
 
     private final List<Part> parts;
     private final PastRoots roots;
+    private final List<RecordedFork> forks;
 
     private Period(List<Part> parts) {
-        this(parts, PastRoots.NONE);
+        this(parts, PastRoots.NONE, List.of());
     }
 
-    private Period(List<Part> parts, PastRoots roots) {
+    private Period(List<Part> parts, PastRoots roots, List<RecordedFork> forks) {
         this.parts = parts;
         this.roots = roots;
+        this.forks = forks;
     }
 
     static ProofScan proofScan(LogReading log) {
-        return new ProofScan(log, record -> record.event().is(AuditAction.TALLY));
+        return new ProofScan(log, record -> record.event().is(AuditAction.TALLY) || fork(record).isPresent());
+    }
+
+    /** Empty unless it records another history of its own log. */
+    private static Optional<RecordedFork> fork(AuditRecord record) {
+        return RecordedFork.of(record).filter(recorded -> recorded.fork().log().equals(record.log()));
     }
 
     /** The shortest run of tallies that spans the times, as far as the log does. */
     static Period of(ProofScan scan, Optional<Instant> since, Optional<Instant> until) {
         List<Part> all = scan.found().stream()
+                .filter(proven -> proven.record().event().is(AuditAction.TALLY))
                 .map(proven -> new Part(Tally.of(proven.record()).orElseThrow(ProofScan::damaged), proven))
                 .toList();
         if (all.isEmpty()) {
@@ -79,7 +90,12 @@ public final class Period {
                     + time(whole.since().toEpochMilli()) + " to "
                     + time(whole.until().toEpochMilli()));
         }
-        Period period = new Period(parts);
+        List<RecordedFork> forks = scan.found().stream().flatMap(proven -> fork(proven.record()).stream()).toList();
+        if (forks.size() > MOST_FORKS) {
+            throw Fault.ARGUMENTS_BAD.because("the log has over " + MOST_FORKS
+                    + " records of other histories: give fewer archives, or run `ferrohsm audit prune`");
+        }
+        Period period = new Period(parts, PastRoots.NONE, forks);
         if (parts.size() > MOST_TALLIES) {
             throw Fault.ARGUMENTS_BAD.because("the period has over " + MOST_TALLIES + " tallies: choose a shorter one");
         }
@@ -102,7 +118,18 @@ public final class Period {
         period.gap().ifPresent(after -> {
             throw new ProofException("a tally is missing before " + after.name());
         });
-        return in.format() == 1 ? period : new Period(period.parts, PastRoots.read(in));
+        if (in.format() < FORMAT_WITH_FORKS) {
+            return in.format() == 1 ? period : new Period(period.parts, PastRoots.read(in), List.of());
+        }
+        List<RecordedFork> forks = in.takeAll("fork", MOST_FORKS, text -> {
+            String[] words = in.words(text, 2);
+            return fork(ProvenRecord.read(in, words[0], words[1]).record())
+                    .orElseThrow(() -> in.wrong("is not a fork of this log"));
+        });
+        if (forks.isEmpty()) {
+            in.take("fork");
+        }
+        return new Period(period.parts, in.has(PastRoots.KEYWORD) ? PastRoots.read(in) : PastRoots.NONE, forks);
     }
 
     /** The first tally that does not continue the one before it. */
@@ -117,10 +144,14 @@ public final class Period {
                 .findFirst();
     }
 
-    /** Begins a file. One without {@code sizes} needs nothing of format 2, and earlier releases can check it. */
+    /** Begins a file in the lowest format that will do, so that earlier releases can check it. */
     ProofWriter begin(Writer text, String kind, ProofScan scan, LogReading log, long[] sizes) {
-        ProofWriter out = scan.begin(text, kind, sizes.length == 0 ? 1 : 2);
+        int format = sizes.length == 0 ? 1 : 2;
+        ProofWriter out = scan.begin(text, kind, forks.isEmpty() ? format : FORMAT_WITH_FORKS);
         parts.forEach(part -> out.line("tally", part.proven.text()));
+        scan.found().stream()
+                .filter(proven -> fork(proven.record()).isPresent())
+                .forEach(proven -> out.line("fork", proven.text()));
         PastRoots.write(scan, log, sizes, out);
         return out;
     }
@@ -155,6 +186,21 @@ public final class Period {
 
     PastRoots roots() {
         return roots;
+    }
+
+    /** The log's records of its other histories, of any time. */
+    public List<RecordedFork> forks() {
+        return forks;
+    }
+
+    /** Why the period is not complete: another history has parted before its end, and was recorded after its beginning. */
+    public Optional<String> lostRecords() {
+        return forks.stream()
+                .filter(each -> each.fork().from() <= parts.get(parts.size() - 1).seq())
+                .filter(each -> !each.recorded().isBefore(since())
+                        || (!each.isRepeated() && each.seq() >= parts.get(0).tally.from()))
+                .map(each -> "Records of the period can be lost, and the file neither shows nor counts them. " + each.sentence())
+                .findFirst();
     }
 
     /** Whether the log has no record before it. */

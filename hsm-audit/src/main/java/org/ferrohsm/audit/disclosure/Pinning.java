@@ -139,11 +139,14 @@ public final class Pinning {
         // Anybody with the log's keys can sign any date, but a checkpoint has not arrived before those in front of it.
         Instant reached = Instant.EPOCH;
         Kept longest = null;
-        for (Kept kept = notes.next(Long.MAX_VALUE, log); kept != null; kept = notes.next(Long.MAX_VALUE, log)) {
+        for (Kept kept = notes.next(log); kept != null; kept = notes.next(log)) {
             Instant signed = kept.signed().orElse(reached);
             Instant arrived = Collections.max(List.of(reached, signed));
             if (arrived.isBefore(period.until().plus(LONG_AFTER))) {
                 reached = arrived;
+            }
+            if (kept.verdict() != Verdict.MATCHES && notes.excuse(period.forks(), kept.checkpoint(), Optional.of(signed))) {
+                continue;
             }
             if (kept.verdict() == Verdict.DIFFERS) {
                 throw rewritten(anchor, kept, "has another history than the file");

@@ -64,7 +64,7 @@ public final class ProofReader {
         kind = first.group(1);
         log = UUID.fromString(first.group(3));
         format = Integer.parseInt(first.group(2));
-        if (!first.group(2).matches(kind.equals(Samples.KIND) ? "1" : "[12]")) {
+        if (!first.group(2).matches(kind.equals(Samples.KIND) ? "1" : "[123]")) {
             throw new ProofException(name + " has the format " + first.group(2) + ", which needs a later release");
         }
         take(TITLE + kind);

@@ -4,6 +4,7 @@ package org.ferrohsm.audit.verify;
 
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import org.ferrohsm.audit.record.RecordedFork;
 import org.ferrohsm.audit.tally.Tally;
 import org.ferrohsm.audit.tlog.AnchorPointer;
 import org.ferrohsm.audit.tlog.Checkpoint;
@@ -39,7 +41,11 @@ public final class AnchorComparison {
      *
      * @param signed the time in its signature, if one of the keys has dated it
      */
-    public record Kept(long size, Optional<Instant> signed, Verdict verdict) {}
+    public record Kept(Checkpoint checkpoint, Optional<Instant> signed, Verdict verdict) {
+        public long size() {
+            return checkpoint.size();
+        }
+    }
 
     /**
      * What a reader knows of the log.
@@ -57,13 +63,17 @@ public final class AnchorComparison {
     private final NoteVerifier verifier;
     private final AuditInputs.AnchorListener listener;
     private boolean trustsMatches;
-    private @Nullable Checkpoint waiting;
     private Optional<Instant> signed = Optional.empty();
     private boolean hasGenuine;
     private boolean exhausted;
     private long ignored;
     private String whyIgnored = "";
     private @Nullable String whyForged;
+
+    /** What the notes that are not genuine claim: the smallest, the largest, and the latest date. */
+    private final NavigableSet<Checkpoint> forged = new TreeSet<>(Comparator.comparingLong(Checkpoint::size));
+
+    private Instant lastForged = Instant.EPOCH;
 
     public AnchorComparison(Supplier<@Nullable SignedNote> notes, NoteVerifier verifier) {
         this(log -> notes.get(), verifier, new AuditInputs.AnchorListener() {});
@@ -86,26 +96,33 @@ public final class AnchorComparison {
         return this;
     }
 
-    /** The next genuine checkpoint; null at the end, or while it has over {@code most} records. */
-    public @Nullable Kept next(long most, Known log) {
-        while (waiting == null && !exhausted) {
+    /** The next genuine checkpoint; null at the end. */
+    public @Nullable Kept next(Known log) {
+        while (!exhausted) {
             SignedNote note = notes.apply(log);
             exhausted = note == null;
             if (note == null) {
                 listener.ended();
             } else {
-                waiting = genuine(note, log);
+                Checkpoint next = genuine(note, log);
+                if (next != null) {
+                    return new Kept(next, signed, verdict(next, log));
+                }
             }
         }
-        Checkpoint next = waiting;
-        if (next == null || next.size() > most) {
-            return null;
-        }
-        waiting = null;
-        return new Kept(next.size(), signed, verdict(next, log));
+        return null;
     }
 
-    private static Verdict verdict(Checkpoint checkpoint, Known log) {
+    /** Whether one of {@code forks} excuses a checkpoint that does not match. If so, it is not remembered as one of this history. */
+    public boolean excuse(List<RecordedFork> forks, Checkpoint checkpoint, Optional<Instant> time) {
+        boolean isExcused = RecordedFork.anyExcuses(forks, checkpoint, time);
+        if (isExcused) {
+            listener.excused(checkpoint);
+        }
+        return isExcused;
+    }
+
+    static Verdict verdict(Checkpoint checkpoint, Known log) {
         byte[] root = log.roots.apply(checkpoint.size());
         if (root == null) {
             return Verdict.UNKNOWN;
@@ -125,7 +142,7 @@ public final class AnchorComparison {
                 Optional<Instant> time = note.claimedTime(log.keys);
                 boolean isSameDay = time.isPresent() && day(time).equals(day(signed));
                 if (!trustsMatches || !isSameDay || verdict(claimed, log) != Verdict.MATCHES) {
-                    note.verify(verifier, log.keys);
+                    verify(note, claimed, log);
                 }
                 signed = time;
                 hasGenuine = true;
@@ -144,6 +161,17 @@ public final class AnchorComparison {
         }
         ignored++;
         return null;
+    }
+
+    private void verify(SignedNote note, Checkpoint claimed, Known log) throws NoteException {
+        try {
+            note.verify(verifier, log.keys);
+        } catch (NoteException e) {
+            forged.add(claimed);
+            forged.subSet(forged.first(), false, forged.last(), false).clear();
+            lastForged = note.claimedTime(List.of()).filter(lastForged::isBefore).orElse(lastForged);
+            throw e;
+        }
     }
 
     private void follow(AnchorPointer pointer, long size, Known log) {
@@ -179,12 +207,6 @@ public final class AnchorComparison {
         return time.map(each -> Tally.day(each.toEpochMilli()));
     }
 
-    /** The checkpoint that {@link #next} has held back. */
-    @Nullable
-    Checkpoint waiting() {
-        return waiting;
-    }
-
     boolean isExhausted() {
         return exhausted;
     }
@@ -198,9 +220,15 @@ public final class AnchorComparison {
         return whyIgnored;
     }
 
-    /** What was wrong with the last note that claimed to be of this log; null if none was. */
+    /**
+     * What was wrong with the last note that claimed to be of this log. Null if none was, or one of {@code forks} excuses them all: a
+     * history that parted before the first checkpoint has keys of its own.
+     */
     @Nullable
-    String whyForged() {
-        return whyForged;
+    String whyForged(List<RecordedFork> forks) {
+        boolean areExcused = !forged.isEmpty()
+                && forks.stream()
+                        .anyMatch(fork -> forged.stream().allMatch(each -> fork.excuses(each, Optional.of(lastForged))));
+        return areExcused ? null : whyForged;
     }
 }

@@ -71,6 +71,9 @@ public record AuditInputs(@Nullable Input key, List<NoteKey> checkpointKeys, Lis
         /** For each checkpoint of records that the reader does not have. Its signatures may be unchecked. */
         default void archived(Checkpoint checkpoint) {}
 
+        /** For each one that was found, and has turned out to be of another history that the log has on record. */
+        default void excused(Checkpoint checkpoint) {}
+
         /** A genuine pointer says that the checkpoints of fewer than {@code size} records are in a closed part. */
         default void begins(long size, boolean areArchived) {}
 

@@ -13,16 +13,16 @@ import java.util.UUID;
 import org.ferrohsm.audit.log.CheckpointKeys;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.audit.record.RecordedFork;
 import org.ferrohsm.audit.tally.Tally;
-import org.ferrohsm.audit.tlog.Checkpoint;
 import org.ferrohsm.audit.tlog.Frontier;
 import org.ferrohsm.audit.tlog.NoteAlgorithm;
 import org.ferrohsm.audit.tlog.NoteException;
 import org.ferrohsm.audit.tlog.NoteKey;
 import org.ferrohsm.audit.tlog.SignedNote;
-import org.ferrohsm.audit.verify.AnchorComparison.Kept;
 import org.ferrohsm.audit.verify.AnchorComparison.Known;
 import org.ferrohsm.audit.verify.AnchorComparison.Verdict;
+import org.ferrohsm.audit.verify.CheckpointQueue.Arrival;
 import org.ferrohsm.audit.verify.VerifyReport.Defect;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +34,7 @@ final class CheckpointCheck {
     private final List<Source> anchors;
     private final List<Source> sources = new ArrayList<>();
     private final Coverage coverage = new Coverage();
+    private final List<RecordedFork> forks = new ArrayList<>();
 
     /** For each day with records, the number after that of its last. */
     private final TreeMap<Long, Long> days = new TreeMap<>();
@@ -43,6 +44,9 @@ final class CheckpointCheck {
     private @Nullable String origin;
     private long first;
     private long covered;
+
+    /** Whether this log itself has forked, so that an anchor's checkpoints need not be in order. */
+    private boolean hasForked;
 
     CheckpointCheck(Evidence evidence, @Nullable String ownNote, Findings findings) {
         this.evidence = evidence;
@@ -78,6 +82,10 @@ final class CheckpointCheck {
         return anchors.stream().map(Source::result).toList();
     }
 
+    List<RecordedFork> forks() {
+        return List.copyOf(forks);
+    }
+
     List<Coverage.Gap> gaps() {
         return coverage.gaps(days.entrySet().stream()
                 .map(day -> new Coverage.Days(day.getKey(), day.getKey(), day.getValue(), true))
@@ -91,6 +99,10 @@ final class CheckpointCheck {
             // The checkpoint of the archived records ends just before a pruned log's first record.
             compare(record.log());
         }
+        RecordedFork.of(record).ifPresent(recorded -> {
+            forks.add(recorded);
+            hasForked |= recorded.fork().log().equals(record.log());
+        });
         frontier.add(leaf);
         days.put(Tally.day(record.wallMillis()), frontier.size());
         compare(record.log());
@@ -99,7 +111,7 @@ final class CheckpointCheck {
     private void compare(UUID log) {
         if (!keys.isEmpty()) {
             Known known = known(log);
-            sources.forEach(source -> source.compare(known));
+            sources.forEach(source -> source.compare(frontier.size(), known));
         }
     }
 
@@ -108,6 +120,11 @@ final class CheckpointCheck {
             origin = CheckpointKeys.origin(log);
         }
         return new Known(origin, keys, first, size -> size == frontier.size() ? frontier.root() : null);
+    }
+
+    /** For a chain that is broken: reports the checkpoints up to there that no record has excused. */
+    void stop() {
+        sources.forEach(Source::judgeAll);
     }
 
     /** Reports the checkpoints that are left after the last record, and evidence that proved nothing. */
@@ -152,81 +169,111 @@ final class CheckpointCheck {
         }
     }
 
+    /** A checkpoint that does not match, after {@code covered} records that do. A later record can still excuse it. */
+    private record Suspect(Arrival arrival, long covered) {}
+
     /** The checkpoints from one place. Each is compared when the log reaches its size. */
     private final class Source {
         private final String name;
         private final AnchorComparison comparison;
         private final @Nullable CheckpointFile anchor;
         private final Set<Damage> found = EnumSet.noneOf(Damage.class);
+        private final CheckpointQueue queue;
+        private final Queue<Suspect> suspects = new ArrayDeque<>();
+        private @Nullable Arrival firstBehind;
         private long matched;
         private long largest;
-        private long archived;
+        private long excused;
 
         Source(String name, AnchorComparison comparison, @Nullable CheckpointFile anchor) {
             this.name = name;
             this.comparison = comparison;
+            this.queue = new CheckpointQueue(comparison);
             this.anchor = anchor;
         }
 
         VerifyReport.Comparison result() {
             return new VerifyReport.Comparison(
                     name,
-                    comparison.isExhausted() && matched > 0 && forged() == null && found.isEmpty(),
+                    queue.isExhausted() && matched > 0 && forged() == null && found.isEmpty(),
                     matched,
                     largest,
-                    archived,
-                    comparison.ignored() + (anchor == null ? 0 : anchor.skipped()));
+                    queue.archived(),
+                    comparison.ignored() + (anchor == null ? 0 : anchor.skipped()),
+                    excused);
         }
 
-        void compare(Known log) {
-            Kept next = comparison.next(frontier.size(), log);
-            for (; next != null; next = comparison.next(frontier.size(), log)) {
-                if (next.size() < first) {
-                    archived++;
-                } else if (next.verdict() == Verdict.UNKNOWN) {
-                    fail(
-                            Damage.CHECKPOINT_INVALID,
-                            next.size(),
-                            "a checkpoint in " + name + " is smaller than the one before it");
-                } else if (next.verdict() == Verdict.MATCHES) {
+        void compare(long most, Known log) {
+            for (Arrival next = queue.next(most, log); next != null; next = queue.next(most, log)) {
+                if (next.isBehind() && firstBehind == null) {
+                    firstBehind = next;
+                }
+                if (AnchorComparison.verdict(next.checkpoint(), log) == Verdict.MATCHES) {
                     match(next);
                 } else {
-                    fail(
-                            Damage.CHECKPOINT_MISMATCH,
-                            largest,
-                            "the checkpoint of " + next.size() + " records in " + name
-                                    + " does not match: this record or a later one was rewritten");
+                    suspects.add(new Suspect(next, largest));
+                }
+                if (suspects.size() > CheckpointQueue.MOST) {
+                    judge(suspects.remove());
                 }
             }
         }
 
-        private void match(Kept checkpoint) {
+        private void match(Arrival checkpoint) {
             matched++;
             largest = checkpoint.size();
             covered = largest;
-            if (anchor != null) {
-                checkpoint.signed().ifPresent(time -> coverage.add(largest, time));
+            if (anchor != null && checkpoint.isDated()) {
+                checkpoint.time().ifPresent(time -> coverage.add(largest, time));
+            }
+        }
+
+        void judgeAll() {
+            suspects.forEach(this::judge);
+            suspects.clear();
+            if (firstBehind != null && !hasForked) {
+                failOrder(firstBehind);
+            }
+        }
+
+        private void failOrder(Arrival arrival) {
+            fail(Damage.CHECKPOINT_INVALID, arrival.size(), "a checkpoint in " + name + " is smaller than the one before it");
+        }
+
+        private void judge(Suspect suspect) {
+            Arrival arrival = suspect.arrival;
+            String unexcused = hasForked ? "; no LOG_FORK that was recorded after its signature covers it" : "";
+            if (anchor != null && comparison.excuse(forks, arrival.checkpoint(), arrival.time())) {
+                excused++;
+            } else if (arrival.size() > frontier.size()) {
+                fail(
+                        Damage.CHECKPOINT_AHEAD,
+                        frontier.size(),
+                        "a checkpoint in " + name + " covers " + arrival.size()
+                                + " records: an older log was put back, or its end was cut off" + unexcused);
+            } else if (arrival.isBehind() && !hasForked) {
+                failOrder(arrival);
+            } else {
+                fail(
+                        Damage.CHECKPOINT_MISMATCH,
+                        suspect.covered,
+                        "the checkpoint of " + arrival.size() + " records in " + name
+                                + " does not match: this record or a later one was rewritten" + unexcused);
             }
         }
 
         void checkEnd(Known log) {
-            compare(log);
+            compare(Long.MAX_VALUE, log);
+            judgeAll();
             String forged = forged();
             if (forged != null) {
                 failInvalid(forged + "; --checkpoint-keys shows whether the checkpoint or the log is forged");
             }
-            if (anchor != null && origin != null) {
+            if (anchor != null && origin != null && excused == 0) {
                 anchor.fork(origin).ifPresent(why -> fail(Damage.CHECKPOINT_INVALID, covered, why));
             }
-            Checkpoint waiting = comparison.waiting();
-            if (waiting != null) {
-                fail(
-                        Damage.CHECKPOINT_AHEAD,
-                        frontier.size(),
-                        "a checkpoint in " + name + " covers " + waiting.size()
-                                + " records: an older log was put back, or its end was cut off");
-            } else if (matched == 0 && found.isEmpty() && !isSilent()) {
-                if (archived > 0) {
+            if (matched == 0 && found.isEmpty() && !isSilent()) {
+                if (queue.archived() > 0) {
                     fail(
                             Damage.CHECKPOINT_MISSING,
                             first,
@@ -238,14 +285,14 @@ final class CheckpointCheck {
             }
         }
 
-        /** A configured anchor that has nothing of these records is no evidence, and no damage either. */
+        /** A configured anchor that has nothing of these records is no evidence, and no damage either. Nor is one of another history. */
         boolean isSilent() {
-            return anchor != null && anchor.isConfigured() && matched == 0;
+            return anchor != null && (anchor.isConfigured() || excused > 0) && matched == 0;
         }
 
         /** A log that was rewritten with new keys must not be able to disown its old checkpoints. */
         private @Nullable String forged() {
-            return evidence.keys().isEmpty() ? comparison.whyForged() : null;
+            return evidence.keys().isEmpty() ? comparison.whyForged(forks) : null;
         }
 
         void failInvalid(String why) {

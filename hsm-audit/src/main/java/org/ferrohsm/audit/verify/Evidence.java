@@ -11,6 +11,6 @@ import org.ferrohsm.audit.tlog.NoteVerifier;
  *
  * @param verifier checks signatures
  * @param keys by which checkpoints are to be signed; empty to take those that the log's own record names
- * @param files checkpoints from anchors, each file's in the order of their sizes
+ * @param files checkpoints from anchors, each file's in the order of their arrival
  */
 public record Evidence(NoteVerifier verifier, List<NoteKey> keys, List<CheckpointFile> files) {}

@@ -86,6 +86,8 @@ final class Verification {
         }
         if (defect == null) {
             compareEnd(source.end());
+        } else {
+            checkpoints.stop();
         }
         findings.add(defect);
         Long from = macs.coversFrom();
@@ -102,7 +104,8 @@ final class Verification {
                 findings.gravestFirst(),
                 findings.unlisted(),
                 began,
-                checkpoints.gaps());
+                checkpoints.gaps(),
+                checkpoints.forks());
     }
 
     /** Skips the archived records if the first record starts a segment. */

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.ferrohsm.audit.log.Pruning;
+import org.ferrohsm.audit.record.RecordedFork;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param unlisted how many more findings there are
  * @param began the time of the first record that was checked, null if there is none
  * @param gaps the days that the anchors did not get in time
+ * @param forks every record of another history
  */
 public record VerifyReport(
         @Nullable UUID log,
@@ -38,7 +40,8 @@ public record VerifyReport(
         List<Defect> findings,
         long unlisted,
         @Nullable Instant began,
-        List<Coverage.Gap> gaps) {
+        List<Coverage.Gap> gaps,
+        List<RecordedFork> forks) {
     /** Keeps the report of a huge log small. */
     public static final int MAX_LISTED = 100;
 
@@ -58,8 +61,9 @@ public record VerifyReport(
      * @param covered how many records the largest of these covers
      * @param archived how many end in records that were not given
      * @param ignored how many entries were incomplete, belonged to other logs, or were not signed by the log's keys
+     * @param excused how many are of another history that the log has on record
      */
-    public record Comparison(String name, boolean agrees, long matched, long covered, long archived, long ignored) {}
+    public record Comparison(String name, boolean agrees, long matched, long covered, long archived, long ignored, long excused) {}
 
     /** The clock of {@code node} was set back by at least {@code millis} before record {@code seq}. */
     public record ClockStep(long seq, String node, long millis) {}

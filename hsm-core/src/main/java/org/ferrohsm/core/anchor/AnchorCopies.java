@@ -20,6 +20,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.ferrohsm.audit.log.AnchorException;
 import org.ferrohsm.audit.log.DurableFiles;
+import org.ferrohsm.audit.record.RecordedFork;
 import org.ferrohsm.audit.verify.AuditEvidence;
 import org.ferrohsm.audit.verify.AuditInputs;
 import org.ferrohsm.audit.verify.AuditInputs.Input;
@@ -70,9 +71,10 @@ public final class AnchorCopies {
      * Compares the anchors of the last {@link #use} with those of earlier runs, and remembers them. For a run that found nothing wrong.
      *
      * @param records how many the log has now; {@link Long#MAX_VALUE} if only a file was seen, which may be old
+     * @param forks its records of other histories
      */
-    public SeenCheckpoints.Result compareWithEarlierRuns(UUID log, long records) {
-        return seen == null ? SeenCheckpoints.Result.NONE : seen.conclude(log, records);
+    public SeenCheckpoints.Result compareWithEarlierRuns(UUID log, long records, List<RecordedFork> forks) {
+        return seen == null ? SeenCheckpoints.Result.NONE : seen.conclude(log, records, forks);
     }
 
     /** Those of the last {@link #use}. */

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,10 +18,13 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.log.Checkpoints;
+import org.ferrohsm.audit.record.RecordedFork;
 import org.ferrohsm.audit.tlog.Checkpoint;
 import org.ferrohsm.audit.tlog.NoteException;
 import org.ferrohsm.audit.tlog.SignedNote;
@@ -44,6 +48,12 @@ public final class SeenCheckpoints {
     /** The checkpoint has moved to a closed part that was not read. It stays as evidence for a check with the archives. */
     private static final String ARCHIVED = ".archived";
 
+    /** The checkpoint is of another history that the log has on record. It stays as evidence. */
+    private static final String EXCUSED = ".excused";
+
+    /** Among so many of an anchor's newest checkpoints, one of this history is looked for if the largest is of another. */
+    private static final int CANDIDATES = 256;
+
     /**
      * What a run has found.
      *
@@ -54,12 +64,15 @@ public final class SeenCheckpoints {
         public static final Result NONE = new Result(List.of(), List.of());
     }
 
-    private record Seen(Path file, Checkpoint checkpoint) {}
+    private record Seen(Path file, Checkpoint checkpoint, Optional<Instant> signed) {}
+
+    private record Found(SignedNote note, long size, Instant signed, long number) {}
 
     private final Path folder;
     private final List<Reading> readings = new ArrayList<>();
     private final Map<String, List<Seen>> byOrigin = new HashMap<>();
     private final List<String> remarks = new ArrayList<>();
+    private List<RecordedFork> forks = List.of();
 
     SeenCheckpoints(Path folder) {
         this.folder = folder;
@@ -74,7 +87,8 @@ public final class SeenCheckpoints {
     }
 
     /** Compares the anchors with what was seen before and, where nothing is lost, remembers their largest checkpoints. */
-    Result conclude(UUID log, long records) {
+    Result conclude(UUID log, long records, List<RecordedFork> recorded) {
+        forks = recorded;
         String origin = Checkpoints.origin(log);
         List<Seen> earlier = seen(origin);
         List<Reading> read = readings.stream().filter(each -> each.hasEnded).toList();
@@ -83,6 +97,7 @@ public final class SeenCheckpoints {
             reading.own(earlier).filter(reading::lacks).ifPresent(seen -> lost.add(reading.whyLost(seen)));
         }
         earlier.stream()
+                .filter(seen -> !isExcusable(seen))
                 .max(Comparator.comparingLong(seen -> seen.checkpoint.size()))
                 .filter(largest -> lost.isEmpty() && read.stream().allMatch(each -> each.lacks(largest)))
                 .flatMap(largest -> weighOtherPlace(largest, read, earlier, records))
@@ -91,6 +106,10 @@ public final class SeenCheckpoints {
             read.forEach(reading -> reading.remember(origin, earlier));
         }
         return new Result(lost, List.copyOf(remarks));
+    }
+
+    private boolean isExcusable(Seen seen) {
+        return RecordedFork.anyExcuses(forks, seen.checkpoint, seen.signed);
     }
 
     /** An auditor may fetch an anchor to a new name each time. A copy that merely ends earlier can be old evidence. */
@@ -142,9 +161,8 @@ public final class SeenCheckpoints {
 
     private Optional<Seen> load(Path file) {
         try {
-            return Optional.of(new Seen(
-                    file,
-                    Checkpoint.parse(SignedNote.parse(SmallText.read(file)).text())));
+            SignedNote note = SignedNote.parse(SmallText.read(file));
+            return Optional.of(new Seen(file, Checkpoint.parse(note.text()), note.claimedTime(List.of())));
         } catch (IOException | NoteException e) {
             remarks.add("The checkpoint of an earlier run cannot be read from " + file + ": " + e.getMessage());
             return Optional.empty();
@@ -156,7 +174,9 @@ public final class SeenCheckpoints {
         private final String id;
         private final boolean isGiven;
         private final Set<Path> stillThere = new HashSet<>();
-        private @Nullable SignedNote largest;
+        private final Queue<Found> newest =
+                new PriorityQueue<>(Comparator.comparing(Found::signed).thenComparingLong(Found::number));
+        private @Nullable Found largest;
         private long size;
         private long count;
         private long begins;
@@ -171,12 +191,25 @@ public final class SeenCheckpoints {
 
         @Override
         public void found(SignedNote note, Checkpoint checkpoint) {
-            count++;
+            Found found = new Found(note, checkpoint.size(), note.claimedTime(List.of()).orElse(Instant.EPOCH), count++);
+            newest.add(found);
+            if (newest.size() > CANDIDATES) {
+                newest.remove();
+            }
             if (checkpoint.size() > size) {
-                largest = note;
+                largest = found;
                 size = checkpoint.size();
             }
             archived(checkpoint);
+        }
+
+        @Override
+        public void excused(Checkpoint checkpoint) {
+            String text = checkpoint.text();
+            newest.removeIf(found -> found.note.text().equals(text));
+            if (largest != null && largest.note.text().equals(text)) {
+                largest = null;
+            }
         }
 
         @Override
@@ -207,14 +240,15 @@ public final class SeenCheckpoints {
         }
 
         boolean lacks(Seen seen) {
-            boolean replaces = isAlone() && seen.file.toString().endsWith(ALONE) && size > seen.checkpoint.size();
+            boolean replaces = isAlone() && seen.file.toString().endsWith(ALONE) && (size > seen.checkpoint.size() || isExcusable(seen));
             boolean isInClosedPart = seen.checkpoint.size() < begins
                     && readings.stream().anyMatch(other -> other.stillThere.contains(seen.file));
             return !stillThere.contains(seen.file) && !replaces && !isInClosedPart && !isArchived(seen);
         }
 
+        /** The closed part of a git anchor also has the larger checkpoints that another history had sent by then. */
         private boolean isArchived(Seen seen) {
-            return seen.checkpoint.size() < archivedBefore;
+            return seen.checkpoint.size() < archivedBefore || (archivedBefore > 0 && isExcusable(seen));
         }
 
         String whyLost(Seen seen) {
@@ -231,20 +265,26 @@ public final class SeenCheckpoints {
 
         void remember(String origin, List<Seen> earlier) {
             Optional<Seen> own = own(earlier);
-            if (largest == null
-                    || own.filter(seen -> seen.checkpoint.size() >= size).isPresent()) {
+            Found best = Stream.concat(Stream.ofNullable(largest), newest.stream())
+                    .max(Comparator.comparingLong(Found::size))
+                    .orElse(null);
+            if (best == null) {
+                return;
+            }
+            Optional<Seen> larger = own.filter(seen -> seen.checkpoint.size() >= best.size);
+            if (larger.filter(seen -> !isExcusable(seen) || seen.checkpoint.text().equals(best.note.text())).isPresent()) {
                 return;
             }
             Path file = folderOf(origin).resolve(id + (isAlone() ? ALONE : AMONG_OTHERS));
             try {
                 PrivateFiles.createFolders(folderOf(origin));
-                if (own.filter(this::isArchived).isPresent()) {
+                if (larger.isPresent() || own.filter(this::isArchived).isPresent()) {
                     Files.copy(
                             own.get().file,
-                            file.resolveSibling(id + "-" + own.get().checkpoint.size() + ARCHIVED),
+                            file.resolveSibling(id + "-" + own.get().checkpoint.size() + (larger.isPresent() ? EXCUSED : ARCHIVED)),
                             StandardCopyOption.REPLACE_EXISTING);
                 }
-                Durable.replace(file, largest.format().getBytes(UTF_8));
+                Durable.replace(file, best.note.format().getBytes(UTF_8));
                 if (own.isPresent() && !own.get().file.equals(file)) {
                     Files.deleteIfExists(own.get().file);
                 }

@@ -125,7 +125,7 @@ class ClosedAnchorTest {
                 assertReads(3, verify(log, copies, List.of()));
                 assertEquals(
                         List.of(),
-                        copies.compareWithEarlierRuns(log.log.id(), 1000).lost());
+                        copies.compareWithEarlierRuns(log.log.id(), 1000, List.of()).lost());
             }
             assertEquals(List.of(), pruning(log).closeAnchors());
             assertEquals(3, closedFiles().size());
@@ -164,7 +164,7 @@ class ClosedAnchorTest {
             log.grow(1);
             log.deliver();
             verify(log, copies, List.of());
-            copies.compareWithEarlierRuns(log.log.id(), 1000);
+            copies.compareWithEarlierRuns(log.log.id(), 1000, List.of());
             SignedNote branch = log.checkpointOfAnotherBranch();
             log.grow(20);
             log.deliver();
@@ -178,7 +178,7 @@ class ClosedAnchorTest {
                     verify(log, copies, archives).exitCode());
             Files.delete(closedFiles().get(0));
             verify(log, copies, archives);
-            assertTrue(copies.compareWithEarlierRuns(log.log.id(), 1000)
+            assertTrue(copies.compareWithEarlierRuns(log.log.id(), 1000, List.of())
                     .lost()
                     .get(0)
                     .contains("closed file"));

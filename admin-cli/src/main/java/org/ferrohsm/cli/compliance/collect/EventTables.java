@@ -47,7 +47,7 @@ final class EventTables {
             "CLIENT_CHANGE",
             "ISSUER_CHANGE");
     private static final Set<String> OF_LOG =
-            Set.of("LOG_PRUNE", "CLOCK_SET", "OBJECT_DAMAGED", "ANCHOR_AWAY", "ANCHOR_BACK", "CHECKPOINT", "EVIDENCE");
+            Set.of("LOG_PRUNE", "LOG_FORK", "RESUME", "CLOCK_SET", "OBJECT_DAMAGED", "ANCHOR_AWAY", "ANCHOR_BACK", "CHECKPOINT", "EVIDENCE");
 
     /** A request, as far as its records have been seen. */
     private record Asked(String text, boolean isReview, Set<String> approvers) {}

@@ -54,6 +54,7 @@ final class LogEvidence {
                 Objects.toString(report.macsCheckedFrom(), "none: the verification key was not at hand"));
         fact("records compared with an anchor's copy", report.anchored());
         fact("leases without an end", report.openLeases());
+        report.forks().forEach(fork -> fact("another history", fork.sentence()));
         Row result = fact("result", report.isOk() ? "intact" : "damaged");
         for (VerifyReport.Defect defect : report.findings()) {
             String text = "Record " + defect.seq() + ": " + defect.damage() + ", " + defect.detail() + ".";
@@ -61,7 +62,7 @@ final class LogEvidence {
         }
 
         if (report.isOk()) {
-            if (!copies.compareWithEarlierRuns(id, report.count()).lost().isEmpty()) {
+            if (!copies.compareWithEarlierRuns(id, report.count(), report.forks()).lost().isEmpty()) {
                 String text =
                         "An anchor no longer has a checkpoint that an earlier run saw: run `ferrohsm audit verify`.";
                 assessment.fail(Check.ANCHORED_LOG, fact("finding", text), text);

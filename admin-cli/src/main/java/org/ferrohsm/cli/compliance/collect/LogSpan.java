@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.audit.record.RecordedFork;
 import org.ferrohsm.cli.compliance.archive.Row;
 import org.ferrohsm.cli.compliance.archive.Sheet;
 import org.ferrohsm.cli.compliance.control.Check;
@@ -31,6 +32,10 @@ final class LogSpan {
     private @Nullable Instant began;
     private @Nullable Instant previous;
     private boolean entered;
+
+    /** The number of the first record after the period, as far as records have been read. */
+    private long afterPeriod;
+
     private Instant knownSince = Instant.MIN;
     private String before = "";
     private String clock = "";
@@ -57,8 +62,23 @@ final class LogSpan {
         } else if (record.event().is(AuditAction.TOKEN_INIT)) {
             unexplained.remove(record.event().token());
         }
+        if (!time.isAfter(scope.until())) {
+            afterPeriod = record.seq() + 1;
+        }
+        RecordedFork.of(record).ifPresent(fork -> forked(fork, record.log()));
         watchClock(record.seq(), time);
         previous = time;
+    }
+
+    /** The other history can have events from its last shared record until it was recorded. */
+    private void forked(RecordedFork recorded, UUID log) {
+        boolean sharesPeriod = recorded.fork().log().equals(log) && recorded.fork().from() > afterPeriod;
+        if (!sharesPeriod && recorded.recorded().isAfter(knownSince)) {
+            knownFrom(
+                    recorded.recorded(),
+                    "The store went on without another history on " + Words.minute(recorded.recorded())
+                            + ", and the events of that history are not in the log.");
+        }
     }
 
     /** Records count by their own time, so a wrong clock takes them out of the period. */

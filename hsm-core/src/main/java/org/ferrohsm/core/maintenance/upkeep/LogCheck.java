@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.log.Anchoring;
+import org.ferrohsm.audit.record.RecordedFork;
 import org.ferrohsm.audit.verify.AuditEvidence;
 import org.ferrohsm.audit.verify.VerifyReport;
 import org.ferrohsm.core.admin.Maintenance.Outcome;
@@ -51,7 +52,7 @@ final class LogCheck {
                     true);
         }
         SeenCheckpoints.Result seen =
-                copies.compareWithEarlierRuns(parts.audit().id(), report.count());
+                copies.compareWithEarlierRuns(parts.audit().id(), report.count(), report.forks());
         if (!seen.lost().isEmpty()) {
             return new Result(failed(String.join(" ", seen.lost())), 0, true);
         }
@@ -68,8 +69,17 @@ final class LogCheck {
                 + (report.anchored() > 0
                         ? ", and the anchors confirm them up to record " + (report.anchored() - 1)
                         : "")
-                + ".";
+                + "." + forks(report.forks());
         return new Result(new Step(Upkeep.LOG, Outcome.DONE, text), 0, false);
+    }
+
+    /** The step's text is stored, so it does not grow with their number. */
+    private static String forks(List<RecordedFork> forks) {
+        if (forks.isEmpty()) {
+            return "";
+        }
+        return " " + forks.get(forks.size() - 1).sentence()
+                + (forks.size() == 1 ? "" : " `ferrohsm audit verify` shows all " + forks.size() + " such records.");
     }
 
     private static Step failed(String text) {
