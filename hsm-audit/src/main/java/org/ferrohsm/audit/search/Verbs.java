@@ -73,7 +73,7 @@ final class Verbs {
             BACKUP_PLACE     configured   use         {place} for backups[: {change}]
             EVIDENCE         collected    collect     evidence for an audit
             RESTORE          restored     restore     a token from a backup
-            RESUME           resumed      resume      the store after another history[: {change}]
+            RESUME           resumed      resume      the store after another history[, for {label}][: {change}]
             LOG_FORK         went         go          on without another history of the store[, which has {end} records]
             LOG_CREATE       began        begin       this log
             LOG_START        started      start       a program[, {program}]

@@ -20,7 +20,7 @@ enum Branch {
 
     Offer at(long size) {
         byte[] root = new byte[32];
-        root[0] = (byte) ordinal();
+        root[0] = (byte) name().charAt(0);
         return new Offer(this, new Checkpoint(ORIGIN, size, root));
     }
 
