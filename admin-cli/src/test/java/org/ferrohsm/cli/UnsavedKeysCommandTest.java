@@ -171,7 +171,7 @@ class UnsavedKeysCommandTest extends KmipFixture {
         assertArrayEquals(VALUE, fetch(credential, register(credential, "new")));
         assertContains(exits(0, "backup verify @/place").out(), "may be the store's own key file");
         exits(0, "token list");
-        assertContains(exits(15, "doctor").out(), "1 key and all other changes since then count as unsaved");
+        assertContains(exits(15, "doctor").out(), "count as unsaved (new keys: 1)");
 
         try (Stream<Path> files = Files.walk(operator.folder())) {
             Files.copy(files.filter(file -> file.endsWith("second.key")).findFirst().orElseThrow(), folder.resolve("copy"));

@@ -86,8 +86,7 @@ final class BackupFindings {
                     .error(
                             FindingKind.UNSAVED_KEYS,
                             "the seals have changed, and no copy of a current one has been verified, so "
-                                    + (unsaved.keys() == 1 ? "1 key" : unsaved.keys() + " keys")
-                                    + " and all other changes since then count as unsaved")
+                                    + "all changes since then count as unsaved (new keys: " + unsaved.keys() + ")")
                     .about("seals")
                     .advice("put a current seal into your safe, and run `" + VERIFY
                             + "` with that copy, or with its passphrase or shares. A key service needs no --secret")

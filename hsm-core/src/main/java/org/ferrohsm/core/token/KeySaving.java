@@ -249,6 +249,7 @@ public final class KeySaving {
                 UnsavedKeys.release(tx, key);
                 return true;
             });
+            ownHeld.remove(key);
         }
     }
 

@@ -18,6 +18,7 @@ import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A bucket named {@code bucket} on this machine, which lists two files on a page and checks no signature. */
@@ -33,6 +34,7 @@ final class BucketDouble implements AutoCloseable {
 
     volatile boolean refuses;
     volatile boolean refusesDeletion;
+    volatile boolean ignoresDelimiter;
 
     /** The status for a conditional write to a name that is taken. */
     volatile int statusIfTaken = 412;
@@ -117,6 +119,16 @@ final class BucketDouble implements AutoCloseable {
 
     private Reply list(String query) {
         String prefix = query.replaceFirst(".*prefix=", "");
+        if (query.contains("delimiter=/") && !ignoresDelimiter) {
+            return new Reply(
+                    200,
+                    objects.keySet().stream()
+                            .filter(key -> key.startsWith(prefix) && key.indexOf('/', prefix.length()) >= 0)
+                            .map(key -> key.substring(0, key.indexOf('/', prefix.length()) + 1))
+                            .distinct()
+                            .map(folder -> "<CommonPrefixes><Prefix>" + folder + "</Prefix></CommonPrefixes>")
+                            .collect(Collectors.joining("", "<ListBucketResult>", "</ListBucketResult>")));
+        }
         String after = query.startsWith("continuation") ? query.replaceFirst("[^=]*=([^&]*).*", "$1") : "";
         List<Map.Entry<String, byte[]>> page = objects.tailMap(after, false).entrySet().stream()
                 .filter(object -> object.getKey().startsWith(prefix))

@@ -120,4 +120,10 @@ class BucketPlaceTest extends PlaceContract {
     void only_an_address_of_aws_names_its_region(String host, String region) {
         assertEquals(region, Bucket.region(URI.create("https://" + host)).orElse("none"));
     }
+
+    @Test
+    void folders_are_found_although_the_server_ignores_the_delimiter() throws IOException {
+        bucket.ignoresDelimiter = true;
+        only_the_folders_directly_below_a_prefix_are_listed();
+    }
 }
