@@ -16,13 +16,17 @@ import java.util.UUID;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.fixture.BackedUpStore;
+import org.ferrohsm.core.fixture.GovernedToken;
 import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.KeySaving;
+import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.store.api.Scopes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -102,6 +106,46 @@ class WaitingKeysTest {
             store.mount();
             BackedUpStore.save(fixture);
             saving.requireUsable(key);
+        }
+    }
+
+    @Test
+    void a_key_that_has_cost_an_approval_stays_if_the_place_fails_after_the_commit(@TempDir Path folder)
+            throws IOException {
+        BackedUpStore store = new BackedUpStore(folder);
+        store.settings.put("backup.wait", "3");
+        try (GovernedToken token = new GovernedToken(store.open())) {
+            HsmFixture fixture = token.fixture;
+            Session officer = token.officer();
+            token.apply(officer, GovernedToken.next(1).replace("\"decrypt\"]", "\"decrypt\", \"derive\"]"), token.olga);
+            fixture.hsm.sessions().close(officer);
+            BackedUpStore.save(fixture);
+            Session session = token.user();
+            long base = fixture.aesKey(
+                    session,
+                    32,
+                    Template.builder()
+                            .put(Cka.CKA_TOKEN, true)
+                            .put(Cka.CKA_DERIVE, true)
+                            .put(PolicyTags.ATTRIBUTE, "release"));
+            Template stored = Template.builder().put(Cka.CKA_SENSITIVE, true).put(Cka.CKA_EXTRACTABLE, false).put(Cka.CKA_TOKEN, true).build();
+            Runnable derive =
+                    () -> fixture.hsm.keys().derive(session, MechanismCall.of(Ckm.CKM_SHA256_KEY_DERIVATION), base, stored);
+            Runnable approve = () -> {
+                UUID request = GovernedToken.refused(derive);
+                token.approve(request, token.alice);
+                token.approve(request, token.bob);
+            };
+            // The first use changes the base key, and sending that would show the failure before the commit.
+            approve.run();
+            derive.run();
+            approve.run();
+
+            store.unmount(fixture);
+            assertEquals(Optional.of(Reason.NOT_SAVED), assertThrows(HsmException.class, derive::run).reason());
+            store.mount();
+            BackedUpStore.save(fixture);
+            assertEquals(3, store.restoredObjects().size());
         }
     }
 }
