@@ -59,7 +59,7 @@ final class AnchorCheck {
         }
         throw new AnchorException(found.sentence(anchor) + ". " + Hold.WAY_OUT, null); }
 
-/** The last of these, unless they all belong to a known history. The use of keys has then been stopped. */
+/** The last of these, unless they all belong to a settled history. A hold has then been imposed. */
 private Optional<Contradiction> unexplained(List<Contradiction> found, boolean canBeVerified) {
  List<LogPoint> points = found.stream().map(Contradiction::point).toList();
  return found.stream().reduce((earlier, later) -> later).filter(last -> !tree.log().observer.explains(points, last.sentence(anchor), canBeVerified));

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.audit.log;
 
+import org.ferrohsm.audit.record.Impact;
+
 import java.util.Optional;
 import org.ferrohsm.audit.record.AuditRecord;
 
@@ -308,7 +310,7 @@ private AuditHead storedHead(StoreReader tx) { synchronized (lock) { return curr
         ChainState state = current(tx);
         guard.requireExtended(tx, state.head());
         // An anchor that contradicts the log takes no checkpoints, so the way out of that must not wait for it.
-if (events.stream().anyMatch(NewWork::includes) && !hold().stopsAll()) {
+if (events.stream().anyMatch(NewWork::includes) && (hold().isNone() || events.stream().map(Impact::of).anyMatch(Impact.USE::equals))) {
             admission.check(tx);
         }
         long epoch = state.key().epoch();

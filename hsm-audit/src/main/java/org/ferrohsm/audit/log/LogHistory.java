@@ -23,8 +23,9 @@ public final class LogHistory {
         /** The records that would tell have been archived. */
         ARCHIVED,
         /** The records that would tell are not as they were written. */
-        DAMAGED
-    }
+        DAMAGED;
+
+public boolean mayDiffer() { return this == NO || this == DAMAGED; } }
 
     /**
      * Records that this process has seen, and that the store no longer has.
@@ -38,8 +39,7 @@ public final class LogHistory {
     /** Knows the log's other histories. It is called outside transactions, and may wait for a bounded time. */
     public interface Observer {
         /**
-         * Returns whether these checkpoints of an anchor belong to a history whose records are known or were set aside. If not, it
-         * stops the use of keys.
+         * Returns whether these checkpoints of an anchor belong to a history that has been settled. If not, it imposes a hold.
          *
          * @param canBeVerified false if the store is older than the keys that have signed them
          */

@@ -79,7 +79,7 @@ public final class Resumption {
             .flatMap(record -> record.votes().values().stream().flatMap(vote -> requests.voteCounter().keyFileApproval(record.request(), vote, quorum, theirs.people()).stream()))
             .toList();
         if (!quorum.isMetBy(People.groupsByPerson(voters).values())) {
-            throw Fault.FUNCTION_REJECTED.because("the other history has changed the policy or the approvers, so dropping that also needs " + quorum
+            throw Fault.FUNCTION_REJECTED.because("the other history has changed the policy or the approvers, so dropping any of it also needs " + quorum
                 + " of its own, and those who have approved are not enough there: have people approve who count in both, or take that history (docs/runbooks/history.md)");
         }
     }

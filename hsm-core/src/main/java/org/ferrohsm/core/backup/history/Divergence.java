@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.history;
 
+import java.util.stream.Stream;
+
 import java.util.List;
 import java.util.Optional;
 import org.ferrohsm.audit.log.Hold;
@@ -26,7 +28,10 @@ public record Divergence(List<Explained> explained, List<Trace> unknown, List<St
         return explained.stream().filter(each -> each.branch.isOpen()).toList();
     }
 
-    /** What has to wait. */
+    /** The points of the traces that only a person can settle. */
+Stream<LogPoint> waiting() { return Stream.concat(unknown.stream().map(Trace::point), open().stream().flatMap(each -> each.traces.stream())); }
+
+/** What has to wait. */
     Hold hold() {
         List<Branch> open = open().stream().map(Explained::branch).toList();
         Optional<String> unread = unknown.stream().map(Trace::sentence).findFirst().or(() -> open.stream()

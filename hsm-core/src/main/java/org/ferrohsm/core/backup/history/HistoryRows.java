@@ -58,7 +58,7 @@ final class HistoryRows {
 
     Loaded load() {
         Settled stored = store.read(this::stored);
-        Settled valid = history.has(stored.head()) == LogHistory.Presence.NO ? Settled.NOTHING : stored;
+        Settled valid = isProved(stored.head()) ? stored : Settled.NOTHING;
         return new Loaded(stored.head(), valid.origin().isPresent() ? valid : valid.with(valid.head(), origin(), List.of(), any -> true, List.of()));
     }
 
@@ -85,8 +85,21 @@ private static <T> T unlessDamaged(Supplier<T> reading, T otherwise) {
         return unlessDamaged(() -> SharedTraces.load(entries, tx), SharedTraces.NONE);
     }
 
-    void share(Collection<Trace> traces) { store.write(tx -> traces(tx).with(traces).save(entries, tx));
-    }
+    /** A node of release 1.1.0 knows no traces, but refuses a store that is marked. */
+void share(Collection<Trace> traces) { store.write(tx -> traces(tx).with(traces).save(entries, tx)); store.raw().markLost(true); }
+
+/**
+ * Runs a transaction that settles traces. If they are the last, the mark goes first, because one without traces stops all keys.
+ *
+ * @param settled their points, where {@link LogPoint#START} stands for such a mark
+ */
+void settling(Collection<LogPoint> settled, Runnable transaction) {
+ List<LogPoint> shared = store.read(this::traces).traces().stream().map(Trace::point).toList();
+ boolean unmarks = settled.containsAll(shared.isEmpty() ? List.of(LogPoint.START) : shared) && store.raw().isMarkedLost();
+ if (unmarks && !shared.isEmpty()) { store.raw().markLost(false); }
+ try { transaction.run(); } catch (RuntimeException e) { if (unmarks) { store.raw().markLost(true); } throw e; }
+ if (unmarks) { store.raw().markLost(false); }
+}
 
     private Optional<RestoredFrom> origin() {
         for (long from = 0; backups.isOn(); from += PAGE) {
@@ -110,8 +123,11 @@ private static <T> T unlessDamaged(Supplier<T> reading, T otherwise) {
     Baseline baseline() {
         Settled settled = load().settled;
         Stream<ChainEnd> sent = unlessDamaged(backups::chainsByEntry, List.<List<ChainEnd>>of()).stream()
-            .filter(ends -> ends.stream().map(ChainEnd::point).max(Comparator.comparingLong(LogPoint::count)).filter(last -> history.has(last) != LogHistory.Presence.NO).isPresent())
+            .filter(ends -> ends.stream().map(ChainEnd::point).max(Comparator.comparingLong(LogPoint::count)).filter(this::isProved).isPresent())
             .flatMap(List::stream);
         return new Baseline(audit.id(), history::has, settled.origin(), ChainEnd.byChain(Stream.concat(settled.chains().stream(), sent)), settled.ends(), Set.copyOf(settled.copies()));
     }
+
+/** Damage does not count, because whoever has rewound the store can also remove the record that would show it. */
+private boolean isProved(LogPoint point) { return !history.has(point).mayDiffer(); }
 }

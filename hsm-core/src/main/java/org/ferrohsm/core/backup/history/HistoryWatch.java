@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.history;
 
+import java.util.stream.Collectors;
+
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.StoreException;
@@ -61,7 +63,9 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
     /** The mark that a node of release 1.1.0 leaves in PostgreSQL names no record. */
     private static final Trace MARK = new Trace(LogPoint.START, false, "PostgreSQL has lost commits that a node has seen");
 
-    private final SenderParts parts;
+    private static final Hold UNCOMPARED = Hold.ofAll("the store cannot be compared with its history, because reading it fails (see the daemon's log)");
+
+private final SenderParts parts;
     private final UncheckedStore store;
     private final LogHistory history;
     private final ContinuousBackups backups;
@@ -94,8 +98,7 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
 
     /** Looks before the first client is served. A store that is damaged or full still opens. */
     public void start() {
-        attempt(() -> {
-            hasSharedNews(); CompletableFuture<?> reading = readPlaces();
+        attempt(this::hasSharedNews); attempt(() -> { CompletableFuture<?> reading = readPlaces();
             if (!await(reading, PATIENCE) && looks.stream().anyMatch(look -> look.reader.hasSeenOther())) {
                 await(reading, LONG_PATIENCE);
             }
@@ -107,27 +110,29 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
     public void step() {
         attempt(() -> {
             boolean hasLost = hasGoneBack();
-            if (hasSharedNews() || hasLost) {
+            if (hasSharedNews() || hasLost || isBlind()) {
                 await(readPlaces(), PATIENCE);
                 hasNews.set(true);
             } else if (parts.nanos().getAsLong() - nextLook >= 0) {
                 await(readPlaces(), Duration.ZERO);
             }
-            if (hasNews.get() || store.raw().isMarkedLost() || parts.audit().hold().stopsAll()) {
+            if (hasNews.get() || parts.audit().hold().stopsAll() || (parts.audit().hold().isNone() && store.raw().isMarkedLost())) {
                 judge();
             }
         });
     }
 
-    private void attempt(Runnable work) {
+    private void attempt(Runnable work) { attempt(WORK, work); }
+
+private void attempt(String name, Runnable work) {
         try {
             if (!isOff) {
                 work.run();
             }
-            parts.failures().succeeded(WORK);
+            parts.failures().succeeded(name);
         } catch (RuntimeException | Error e) {
             hasNews.set(true);
-            parts.failures().failed(WORK, e);
+            parts.failures().failed(name, e);
         }
     }
 
@@ -140,7 +145,7 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
     public Divergence look(boolean isPatient) {
         try { hasGoneBack();
         hasSharedNews();
-        await(readPlaces(), isPatient ? LONG_PATIENCE : PATIENCE);
+        await(readPlaces(isPatient), isPatient ? LONG_PATIENCE : PATIENCE);
         return judge(); } catch (StoreException e) { throw Transactions.fault(e); }
     }
 
@@ -186,7 +191,8 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
                 await(readPlaces(), PATIENCE);
             }
             Divergence found = judge();
-            return found.olderNodes().isEmpty() && found.unknown().stream().noneMatch(trace -> checkpoints.contains(trace.point()));
+            // Until a person has decided, the anchor gets nothing, so that each start finds these checkpoints at its end.
+return found.olderNodes().isEmpty() && found.waiting().noneMatch(checkpoints::contains);
         }
     }
 
@@ -206,10 +212,12 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
             .map(fork -> fork.event().detail("first-recorded", fork.millis()).build()).toList();
     }
 
-    private CompletableFuture<?> readPlaces() {
+    private CompletableFuture<?> readPlaces() { return readPlaces(false); }
+
+private CompletableFuture<?> readPlaces(boolean all) {
         nextLook = parts.nanos().getAsLong() + LOOK_EVERY.toNanos();
         return CompletableFuture.allOf(looks.stream()
-            .map(look -> look.start(rows::baseline, () -> traces.isEmpty() ? HistoryReader.Depth.NEW : HistoryReader.Depth.SETTLED))
+            .map(look -> look.start(rows::baseline, () -> all ? HistoryReader.Depth.ALL : traces.isEmpty() ? HistoryReader.Depth.NEW : HistoryReader.Depth.SETTLED))
             .toArray(CompletableFuture<?>[]::new));
     }
 
@@ -230,12 +238,11 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
         HistoryRows.Loaded loaded; Divergence found;
 try { loaded = rows.load(); found = divergence(loaded.settled()); } catch (RuntimeException e) {
  // Whoever has rewound the database can also make a query fail.
- if (!traces.isEmpty() || looks.stream().flatMap(look -> look.found().branches().stream()).anyMatch(Branch::isOpen)) {
-  history.impose(Hold.ofAll("the store has had another history, and cannot be compared with it")); }
+ if (!traces.isEmpty() || isBlind() || looks.stream().flatMap(look -> look.found().branches().stream()).anyMatch(Branch::isOpen)) {
+  history.impose(UNCOMPARED); }
  throw e; }
-        history.impose(isOff ? Hold.NONE : found.hold());
-        attempt(() -> {
-            share(found);
+        history.impose(isOff ? Hold.NONE : isBlind() ? UNCOMPARED : found.hold());
+        attempt("recording another history", () -> { share(found);
             if (found.olderNodes().isEmpty()) {
                 settleUses(loaded, found);
             }
@@ -254,7 +261,7 @@ try { loaded = rows.load(); found = divergence(loaded.settled()); } catch (Runti
             unknown.removeIf(trace -> points.contains(trace.point()));
             explained.add(new Divergence.Explained(branch, points));
         }
-        if (store.raw().isMarkedLost() && unknown.isEmpty()) {
+        if (store.raw().isMarkedLost() && unknown.isEmpty() && store.read(rows::traces).traces().isEmpty()) {
             unknown.add(MARK);
         }
         unknown.sort(Comparator.comparingLong(trace -> -trace.point().count()));
@@ -262,7 +269,9 @@ try { loaded = rows.load(); found = divergence(loaded.settled()); } catch (Runti
         return new Divergence(explained, unknown, isQuiet ? List.of() : store.olderNodes());
     }
 
-    private boolean isOwn(LogPoint point) {
+    private boolean isBlind() { return looks.stream().anyMatch(PlaceLook::isBlind); }
+
+private boolean isOwn(LogPoint point) {
         return history.has(point) == LogHistory.Presence.YES;
     }
 
@@ -287,7 +296,8 @@ try { loaded = rows.load(); found = divergence(loaded.settled()); } catch (Runti
         found.open().stream().map(Divergence.Explained::branch).filter(branch -> branch.relation() == Baseline.Relation.SAME)
             .filter(branch -> unshared.stream().noneMatch(branch::contains))
             .forEach(branch -> note(new Trace(branch.lastChange(), false, "a place of backup.to had changes that this store lacks, and this process cannot read them"), true));
-        List<Trace> missing = traces.values().stream().filter(trace -> unshared.contains(trace.point()) && shared.needs(trace)).toList();
+        Set<LogPoint> harmless = found.explained().stream().filter(each -> !each.branch().isOpen()).flatMap(each -> each.traces().stream()).collect(Collectors.toSet());
+List<Trace> missing = traces.values().stream().filter(trace -> unshared.contains(trace.point()) && !harmless.contains(trace.point()) && shared.needs(trace)).toList();
         if (!missing.isEmpty()) {
             rows.share(missing);
         }
@@ -295,11 +305,10 @@ try { loaded = rows.load(); found = divergence(loaded.settled()); } catch (Runti
 
     private void settleUses(HistoryRows.Loaded loaded, Divergence found) {
         List<Divergence.Explained> harmless = found.explained().stream().filter(each -> !each.branch().isOpen()).toList();
-        List<Fork> forks = harmless.stream().map(Divergence.Explained::branch).filter(branch -> !branch.isSettled()).map(branch -> fork(branch, LogFork.Outcome.USES)).toList();
-        Settled before = loaded.settled();
+        Settled before = loaded.settled(); List<Fork> forks = harmless.stream().flatMap(each -> recordOf(each, before).stream()).toList();
         if (!forks.isEmpty() || !accounting(before, before.head(), harmless, List.of()).equals(before)
                 || (before.origin().isPresent() && before.head().equals(LogPoint.START))) {
-            store.write(tx -> {
+            rows.settling(points(harmless, List.of()), () -> store.write(tx -> {
                 Settled after = before;
                 for (Fork fork : forks) {
                     parts.audit().append(tx, fork.event().build());
@@ -307,11 +316,20 @@ try { loaded = rows.load(); found = divergence(loaded.settled()); } catch (Runti
                 }
                 rows.save(tx, loaded, accounting(after, history.head(tx), harmless, List.of()));
                 return true;
-            });
+            }));
         }
     }
 
-    private Fork fork(Branch branch, LogFork.Outcome outcome) {
+    /** An auditor excuses no checkpoint that was signed long after its fork's record, so a late one needs that record again. */
+private Optional<Fork> recordOf(Divergence.Explained harmless, Settled before) {
+ Branch branch = harmless.branch();
+ if (!branch.isSettled()) { return Optional.of(fork(branch, LogFork.Outcome.USES)); }
+ return before.forks().stream().filter(fork -> fork.end().equals(branch.end())).reduce((earlier, later) -> later)
+  .filter(fork -> !harmless.traces().isEmpty() && parts.clock().millis() - fork.millis() > LOOK_EVERY.toMillis() / 2)
+  .map(fork -> fork(branch, fork.outcome()));
+}
+
+private Fork fork(Branch branch, LogFork.Outcome outcome) {
         return new Fork(branch.log(), branch.from().count(), branch.end(), outcome, branch.writer(), parts.clock().millis());
     }
 
@@ -320,8 +338,10 @@ try { loaded = rows.load(); found = divergence(loaded.settled()); } catch (Runti
         return before.with(head, before.origin(),
             Stream.concat(settled.stream().flatMap(each -> each.branch().chains().stream()), looks.stream().flatMap(look -> look.found().own().stream())).toList(),
             chain -> !hasAll || looks.stream().anyMatch(look -> look.found().listed().contains(chain)),
-            Stream.concat(settled.stream().flatMap(each -> each.traces().stream()), unknown.stream().map(Trace::point)).toList());
-    }
+            points(settled, unknown)); }
+
+private static List<LogPoint> points(List<Divergence.Explained> settled, List<Trace> unknown) {
+ return Stream.concat(settled.stream().flatMap(each -> each.traces().stream()), unknown.stream().map(Trace::point)).toList(); }
 
     /**
      * Ends the hold of a branch, and of traces that belong to none.
@@ -336,17 +356,13 @@ try { loaded = rows.load(); found = divergence(loaded.settled()); } catch (Runti
         List<Divergence.Explained> settled = branch.stream().map(open -> new Divergence.Explained(open, tracesIn(open, List.copyOf(traces.values())))).toList();
         List<Fork> forks = Stream.concat(branch.stream().map(open -> fork(open, outcome)),
             unknown.stream().limit(1).map(last -> new Fork(parts.audit().id(), 0, last.point(), LogFork.Outcome.ASIDE, "", parts.clock().millis()))).toList();
-        transaction.accept(tx -> {
+        rows.settling(points(settled, unknown), () -> transaction.accept(tx -> {
             Settled after = loaded.settled();
             for (Fork fork : forks) {
                 parts.audit().append(tx, fork.event().actor(actor).build());
                 after = after.with(fork, branch.filter(open -> open.relation() == Baseline.Relation.REPLACEMENT).map(Branch::log));
             }
-            rows.save(tx, loaded, accounting(after, history.head(tx), settled, unknown));
-        });
-        if (!unknown.isEmpty()) {
-            store.raw().markLost(false);
-        }
+            rows.save(tx, loaded, accounting(after, history.head(tx), settled, unknown)); }));
         judge();
     }
 

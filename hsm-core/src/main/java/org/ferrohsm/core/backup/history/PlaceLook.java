@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.history;
 
+import org.ferrohsm.store.api.StoreException;
+
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +23,7 @@ final class PlaceLook {
     private final Runnable onEnd;
     private CompletableFuture<?> running = CompletableFuture.completedFuture(true);
     private CompletableFuture<?> next = running;
-    private volatile HistoryReader.Found found = HistoryReader.Found.nothing();
+    private volatile boolean hasRead; private volatile boolean isBlind; private volatile HistoryReader.Found found = HistoryReader.Found.nothing();
     private volatile Optional<String> problem = Optional.of("it has not answered yet");
 
     PlaceLook(HistoryReader reader, Executor executor, FailureLog failures, Runnable onEnd) {
@@ -44,13 +46,14 @@ final class PlaceLook {
         String work = "comparing the store with " + reader.place().name();
         try {
             found = reader.read(baseline.get(), depth.get());
-            problem = Optional.empty();
+            problem = Optional.empty(); hasRead = true; isBlind = false;
             failures.succeeded(work);
         } catch (PlaceException e) {
-            // The place's sender reports that.
+            isBlind = false;
+// The place's sender reports that.
             problem = Optional.of(String.valueOf(e.getMessage()));
         } catch (IOException | RuntimeException | Error e) {
-            problem = Optional.of(failures.failed(work, e));
+            problem = Optional.of(failures.failed(work, e)); isBlind = !hasRead && (e instanceof StoreException || e.getCause() instanceof StoreException);
         } finally {
             onEnd.run();
         }
@@ -64,4 +67,7 @@ final class PlaceLook {
     Optional<String> problem() {
         return problem;
     }
+
+/** Whether the place has never been read because the store fails. */
+boolean isBlind() { return isBlind; }
 }

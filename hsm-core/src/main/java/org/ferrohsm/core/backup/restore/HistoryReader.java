@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.restore;
 
+import java.util.stream.Stream;
+
 import java.util.LinkedHashMap;
 import java.util.function.Function;
 import org.ferrohsm.core.backup.RestoredFrom;
@@ -41,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * counts, so a stranger's files stop nothing. It reads no file of a chain that the baseline has accounted for. For one thread.
  */
 public final class HistoryReader {
-    /** How many of a log's newest chains a running store asks for a further file. A writer is always in its newest one. */
+    /** How many of a log's newest chains a running store asks for a further file, besides those of other histories. */
     private static final int WATCHED = 6;
 
     /**
@@ -99,14 +101,14 @@ public final class HistoryReader {
         Map<UUID, List<String>> logs = new LinkedHashMap<>();
 for (String log : place.folders("")) { for (String chain : place.folders(log + "/")) {
   firstFile(log + "/" + chain).ifPresent(file -> logs.computeIfAbsent(file.log(), first -> new ArrayList<>()).add(log + "/" + chain)); } }
-readOrigins(logs, baseline.log());
+readOrigins(logs, baseline.log()); Map<String, ChainEnd> known = withAncestors(baseline, logs.getOrDefault(baseline.log(), List.of()));
 for (Map.Entry<UUID, List<String>> log : logs.entrySet()) {
  List<String> chains = log.getValue();
  Baseline.Relation relation = baseline.relationOf(log.getKey(), origins).orElse(null);
             for (int i = 0; relation != null && i < chains.size(); i++) {
                 String chain = chains.get(i);
                 found.listed.add(chain);
-                if (isDue(baseline.known().get(chain), depth, chains.size() - i <= WATCHED)) {
+                if (isDue(known.get(chain), depth, chains.size() - i <= WATCHED)) {
                     for (ListedChain listed : ListedChain.all(place, chain + "/")) {
                         compare(baseline, relation, listed, found);
                     }
@@ -125,7 +127,14 @@ for (Map.Entry<UUID, List<String>> log : logs.entrySet()) {
         return ChainFile.parse(chain + "/0000000000.backup");
     }
 
-    /** The newest chain may be unfinished, so the one before it is asked too. */
+    /** The lineage of the baseline's newest chain vouches for the earlier ones, even if old records are damaged. */
+private Map<String, ChainEnd> withAncestors(Baseline baseline, List<String> chains) throws IOException {
+ ChainEnd newest = baseline.known().values().stream().filter(end -> end.isOwn() && chains.contains(end.chain())).max(Comparator.comparingLong(end -> end.point().count())).orElse(null);
+ return newest == null ? baseline.known() : ChainEnd.byChain(Stream.concat(baseline.known().values().stream(),
+   ChainRecords.lineage(place, newest.chain(), keys.get()).stream().flatMap(lineage -> lineage.earlier().stream())));
+}
+
+/** The newest chain may be unfinished, so the one before it is asked too. */
 private void readOrigins(Map<UUID, List<String>> logs, UUID own) throws IOException {
  for (Map.Entry<UUID, List<String>> log : logs.entrySet()) {
   List<String> chains = log.getValue();
@@ -135,10 +144,10 @@ private void readOrigins(Map<UUID, List<String>> logs, UUID own) throws IOExcept
 }
 
     private boolean isDue(@Nullable ChainEnd known, Depth depth, boolean isWatched) throws IOException {
-        if (known == null || (known.isOwn() ? others.containsKey(known.chain()) : depth != Depth.NEW && isWatched)) {
+        if (known == null || (!known.isOwn() && depth != Depth.NEW && (isWatched || others.containsKey(known.chain())))) {
             return true;
         }
-        return (isWatched || depth == Depth.ALL)
+        return (isWatched || !known.isOwn() || depth == Depth.ALL)
             && !place.list(firstFile(known.chain()).orElseThrow().at(known.number() + 1).name()).isEmpty();
     }
 
@@ -180,19 +189,17 @@ ChainRecords reader = others.computeIfAbsent(chain.name(), name -> new ChainReco
         }
     }
 
-    private boolean isEnough(LogHistory.Presence start) { if (mayDiffer(start)) { hasSeenOther = true; } return !mayDiffer(start);
+    private boolean isEnough(LogHistory.Presence start) { if (start.mayDiffer()) { hasSeenOther = true; } return !start.mayDiffer();
     }
 
-    private static boolean mayDiffer(LogHistory.Presence presence) {
-        return presence == LogHistory.Presence.NO || presence == LogHistory.Presence.DAMAGED;
-    }
+    
 
     /** The last state among these records that the baseline has had. */
     private static Optional<LogPoint> fork(Function<LogPoint, LogHistory.Presence> presence, Stretch records) {
         long low = records.start().count();
         for (long high = records.end().count(); high - low > 1; ) {
             long middle = (low + high) / 2;
-            if (mayDiffer(presence.apply( records.at(middle)))) {
+            if (presence.apply(records.at(middle)).mayDiffer()) {
                 high = middle;
             } else {
                 low = middle;

@@ -86,7 +86,7 @@ public record ResumeService(ResumeParts parts) {
     }
 
     private static void apply(StoreWriter tx, TokenPlan plan, Resumption resumption, Optional<StoreReader> theirs, List<TokenAccess> logins) {
-        if (plan.dropsRules()) {
+        if (plan.needsOtherVotes()) {
             theirs.ifPresent(rows -> resumption.requireVotesOf(tx, rows));
         }
         if (plan.needsVotes()) {
@@ -102,7 +102,7 @@ public record ResumeService(ResumeParts parts) {
     private static void requirePossible(Comparison other, List<TokenPlan> plans, OtherHistory.Choice choice, List<TokenAccess> logins) {
         choice.requirePossible(other.canBeTaken(), obstacles(other, plans));
         for (TokenPlan plan : plans) {
-            if (plan.dropsRules() && other.whyUnread().isPresent()) {
+            if (plan.needsOtherVotes() && other.whyUnread().isPresent()) {
 throw Fault.ACTION_PROHIBITED.because("the other history has changed the policy or the approvers of " + plan.title() + ", so votes here are not enough while its chain cannot be read: mend the chain, or restore (docs/runbooks/history.md)"); }
 if (plan.needsLogin() && login(plan, logins).isEmpty()) {
                 throw Fault.USER_NOT_LOGGED_IN.because("moving destroyed keys to the trash needs the user PIN of " + plan.title());

@@ -139,11 +139,14 @@ if (takes && isConcerned()) {
     }
 
     /** Whether the other history has a policy or people that this one does not get. */
-    boolean dropsRules() {
+    private boolean dropsRules() {
         return exists && merge.map(all -> all.book.leavesRules()).orElse(hasOtherRules);
     }
 
-    Resumption resumption(Requester requester) {
+    /** Whether something is dropped of a history that has another policy or other people, who then have a say. */
+boolean needsOtherVotes() { return dropsRules() || (exists && hasOtherRules && needsVotes() && !(obstacles.isEmpty() && comparison.unknown.isEmpty())); }
+
+Resumption resumption(Requester requester) {
         List<String> dropped = Stream.concat(comparison.obstacles().stream().filter(any -> takes || !comparison.isComplete()), obstacles().stream()).toList();
         String text = (takes ? "take the changes of another history of the store" : "go on without another history of the store, and DROP its changes")
             + changes.stream().map(AuditRecord::node).distinct().limit(5).map(node -> ", made on " + ShownText.quoted(node)).collect(Collectors.joining())
