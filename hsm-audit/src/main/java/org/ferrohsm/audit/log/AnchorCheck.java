@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.audit.log;
 
+import java.util.HashMap;
+import java.util.Map;
+
 import org.ferrohsm.audit.tlog.Checkpoint;
 import org.ferrohsm.audit.tlog.NoteException;
 
@@ -61,7 +64,7 @@ final class AnchorCheck {
 
 /** The last of these, unless they all belong to a settled history. A hold has then been imposed. */
 private Optional<Contradiction> unexplained(List<Contradiction> found, boolean canBeVerified) {
- List<LogPoint> points = found.stream().map(Contradiction::point).toList();
+ Map<LogPoint, Instant> points = new HashMap<>(); found.forEach(each -> points.put(each.point(), each.note().claimedTime(List.of()).orElse(Instant.MAX)));
  return found.stream().reduce((earlier, later) -> later).filter(last -> !tree.log().observer.explains(points, last.sentence(anchor), canBeVerified));
 }
 

@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.audit.log;
 
+import java.time.Instant;
+import java.util.Map;
+
 import org.ferrohsm.audit.record.AuditEvent;
 
 import java.util.Arrays;
@@ -41,9 +44,10 @@ public boolean mayDiffer() { return this == NO || this == DAMAGED; } }
         /**
          * Returns whether these checkpoints of an anchor belong to a history that has been settled. If not, it imposes a hold.
          *
-         * @param canBeVerified false if the store is older than the keys that have signed them
+         * @param checkpoints each with the time of its signature, or {@link Instant#MAX}
+ * @param canBeVerified false if the store is older than the keys that have signed them
          */
-        boolean explains(List<LogPoint> checkpoints, String sentence, boolean canBeVerified);
+        boolean explains(Map<LogPoint, Instant> checkpoints, String sentence, boolean canBeVerified);
 
         /** An anchor is about to get a checkpoint of so many records. */
         default void beforeAnchoring(long size) {}

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.governance;
 
+import org.ferrohsm.core.governance.policy.Decision;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,14 +45,17 @@ public final class Resumption {
         this.data = Digests.of("ferrohsm-store-resume-v1", (history + "\n" + text).getBytes(UTF_8));
     }
 
-    /** Opens the request unless it has been approved, and returns what to throw once that is committed. */
-    public Optional<HsmException> ask(StoreWriter tx) {
-        return withPolicy(tx, (state, policy) -> governance.isFree(tx, state, policy, action, data) ? Optional.empty() : perform(tx, state, policy));
+    /** Opens the request unless it has been approved, and returns what to throw once that is committed.
+ *
+ * @param other the other history, if its administration has a say too
+ */
+    public Optional<HsmException> ask(StoreWriter tx, Optional<StoreReader> other) {
+        return withPolicy(tx, (state, policy) -> governance.isFree(tx, state, policy, action, data) ? Optional.empty() : perform(tx, state, policy, other.flatMap(this::policyIn)));
     }
 
     /** Spends the approval, if the token has a policy. */
     public void spend(StoreWriter tx) {
-        if (withPolicy(tx, (state, policy) -> perform(tx, state, policy)).isPresent()) {
+        if (withPolicy(tx, (state, policy) -> perform(tx, state, policy, Optional.empty())).isPresent()) {
             throw Fault.FUNCTION_REJECTED.because("the store or an approval has changed in the meantime: start again");
         }
     }
@@ -59,9 +64,12 @@ public final class Resumption {
         return ledger.read(tx, token).flatMap(state -> Governance.policy(tx, state).flatMap(policy -> work.apply(state, policy)));
     }
 
-    private Optional<HsmException> perform(StoreWriter tx, GovernanceState state, ActivePolicy policy) {
-        return governance.perform(tx, state, policy, action, data, same -> List.of(event()));
-    }
+    private Optional<HsmException> perform(StoreWriter tx, GovernanceState state, ActivePolicy policy, Optional<ActivePolicy> theirs) {
+Decision own = governance.decide(policy, action);
+Decision both = theirs.map(other -> own.withAdministration(other.policy().administration(), "the other history's administration decides too")).orElse(own);
+return new Execution(governance, tx, state, policy, action, new ArrayList<>()).run(both, Consultation.NONE, data, new Execution.Spend(), same -> List.of(event())); }
+
+private Optional<ActivePolicy> policyIn(StoreReader other) { return ledger.restored(other, token).flatMap(state -> Governance.policy(other, state)); }
 
     public AuditEvent.Builder event() {
         return action.event(AuditAction.RESUME);
@@ -69,7 +77,7 @@ public final class Resumption {
 
     /** Fails unless the votes also meet the administration of the other history. Otherwise a rewind would undo a change of people. */
     public void requireVotesOf(StoreReader tx, StoreReader other) {
-        ActivePolicy theirs = ledger.restored(other, token).flatMap(state -> Governance.policy(other, state)).orElse(null);
+        ActivePolicy theirs = policyIn(other).orElse(null);
         if (theirs == null) {
             return;
         }
@@ -80,7 +88,7 @@ public final class Resumption {
             .toList();
         if (!quorum.isMetBy(People.groupsByPerson(voters).values())) {
             throw Fault.FUNCTION_REJECTED.because("the other history has changed the policy or the approvers, so dropping any of it also needs " + quorum
-                + " of its own, and those who have approved are not enough there: have people approve who count in both, or take that history (docs/runbooks/history.md)");
+                + " of its own, and those who have approved are not enough there: end the request with `ferrohsm approval revoke`, ask again, and have people approve who count in both, or take that history (docs/runbooks/history.md)");
         }
     }
 

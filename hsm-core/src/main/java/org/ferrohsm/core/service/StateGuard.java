@@ -52,7 +52,7 @@ final class StateGuard {
     @Nullable
     KeyState admit(Session session, PolicyEnforcer.Use use, long stamp, boolean mayRecover) {
         UUID token = session.access().token();
-        requireNotHeld(session, use); HsmObject wrapped = use.other();
+        requireNotHeld(session, use.key(), use.other()); HsmObject wrapped = use.other();
         if (wrapped != null) {
             KeyState state = states.of(token, wrapped, stamp).state();
             if (!state.allowsExport()) {
@@ -84,7 +84,7 @@ final class StateGuard {
 
     /** Refuses to continue a use that was admitted at {@code stamp}, if its key has lost the right to it since. */
     void requireStill(Session session, PolicyEnforcer.Use use, long stamp, boolean isRecovery) {
-        gate.rights().requireStill(session, use); requireNotHeld(session, use);
+        gate.rights().requireStill(session, use); requireNotHeld(session, use.key(), use.other());
         long now = stamp(session);
         if (now != stamp) {
             admit(session, use.withKey(session.access().newest(use.key())), now, isRecovery);
@@ -92,12 +92,12 @@ final class StateGuard {
     }
 
     /** Refuses the keys that another history of the store has restricted, and every copy of them. */
-private void requireNotHeld(Session session, PolicyEnforcer.Use use) {
+void requireNotHeld(Session session, HsmObject key, @Nullable HsmObject wrapped) {
  Hold hold = gate.hold();
  if (hold.isNone()) { return; }
  for (UUID id : hold.stoppedKeys(session.access().token())) {
   HsmObject stopped = session.access().load(id);
-  if (stopped != null && stopped.holdsSecret() && (stopped.hasValueOf(use.key()) || (use.other() != null && stopped.hasValueOf(use.other())))) { throw hold.refusal(); }
+  if (stopped != null && stopped.holdsSecret() && (stopped.hasValueOf(key) || (wrapped != null && stopped.hasValueOf(wrapped)))) { throw hold.refusal(); }
  }
 }
 

@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.history;
 
+import java.time.Instant;
+import java.util.UUID;
+
 import java.util.stream.Collectors;
 
 import org.ferrohsm.core.fault.HsmException;
@@ -75,7 +78,10 @@ private final SenderParts parts;
 
     private final Map<LogPoint, Trace> traces = new ConcurrentHashMap<>();
 
-    /** The traces that other processes cannot find by themselves. */
+    /** When the checkpoints among them were signed. */
+private final Map<LogPoint, Instant> signedAt = new ConcurrentHashMap<>();
+
+/** The traces that other processes cannot find by themselves. */
     private final Set<LogPoint> unshared = ConcurrentHashMap.newKeySet();
 
     /** The last records of use that the store has lost before this process's eyes. */
@@ -179,13 +185,12 @@ private void attempt(String name, Runnable work) {
         return isNew;
     }
 
-    @Override public boolean explains(List<LogPoint> checkpoints, String sentence, boolean canBeVerified) {
-        if (areExcused(checkpoints)) {
+    @Override public boolean explains(Map<LogPoint, Instant> signed, String sentence, boolean canBeVerified) { List<LogPoint> checkpoints = unexcused(signed); if (checkpoints.isEmpty()) {
             return true;
         }
         // A judgement in between would stop the keys before the places have been asked.
         synchronized (this) {
-            if (!traces.keySet().containsAll(checkpoints)) {
+            if (!traces.keySet().containsAll(checkpoints)) { signedAt.putAll(signed);
                 checkpoints.forEach(point -> note(new Trace(point, true, sentence), !canBeVerified));
                 hasNews.set(true);
                 await(readPlaces(), PATIENCE);
@@ -196,11 +201,12 @@ return found.olderNodes().isEmpty() && found.waiting().noneMatch(checkpoints::co
         }
     }
 
-    private boolean areExcused(List<LogPoint> checkpoints) {
- try { return Set.copyOf(rows.load().settled().excused()).containsAll(checkpoints); } catch (HsmException | StoreException e) {
+    private List<LogPoint> unexcused(Map<LogPoint, Instant> checkpoints) {
+ try { Settled settled = rows.load().settled(); UUID log = parts.audit().id();
+  return checkpoints.entrySet().stream().filter(each -> !settled.excuses(log, each.getKey(), each.getValue())).map(Map.Entry::getKey).toList();
+ } catch (HsmException | StoreException e) {
  // The judgement that follows fails in the same way, and stops the keys.
- return false; }
-}
+ return List.copyOf(checkpoints.keySet()); } }
 
 /** A checkpoint whose records no place has would stop all keys if the store lost them. */
     @Override public void beforeAnchoring(long size) {
@@ -251,9 +257,9 @@ try { loaded = rows.load(); found = divergence(loaded.settled()); } catch (Runti
     }
 
     private Divergence divergence(Settled settled) {
-        settled.excused().forEach(traces::remove);
+        traces.keySet().removeIf(point -> settled.excuses(parts.audit().id(), point, signedAt.getOrDefault(point, Instant.MAX)));
         traces.values().removeIf(trace -> trace.isCheckpoint() ? history.hasRoot(trace.point()) : isOwn(trace.point()));
-        unshared.retainAll(traces.keySet());
+        unshared.retainAll(traces.keySet()); signedAt.keySet().retainAll(traces.keySet());
         List<Trace> unknown = new ArrayList<>(traces.values());
         List<Divergence.Explained> explained = new ArrayList<>();
         for (Branch branch : branches(settled)) {
@@ -325,7 +331,7 @@ private Optional<Fork> recordOf(Divergence.Explained harmless, Settled before) {
  Branch branch = harmless.branch();
  if (!branch.isSettled()) { return Optional.of(fork(branch, LogFork.Outcome.USES)); }
  return before.forks().stream().filter(fork -> fork.end().equals(branch.end())).reduce((earlier, later) -> later)
-  .filter(fork -> !harmless.traces().isEmpty() && parts.clock().millis() - fork.millis() > LOOK_EVERY.toMillis() / 2)
+  .filter(fork -> harmless.traces().stream().map(point -> signedAt.getOrDefault(point, Instant.MIN)).anyMatch(Instant.ofEpochMilli(fork.millis())::isBefore))
   .map(fork -> fork(branch, fork.outcome()));
 }
 

@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.history;
 
+import java.time.Instant;
+import org.ferrohsm.audit.record.LogFork;
+
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -37,7 +40,16 @@ record Settled(LogPoint head, Optional<RestoredFrom> origin, List<ChainEnd> chai
     private static final int MOST_CHAINS = 1024;
     private static final int MOST_EXCUSED = 2048;
 
-    /** The ends of the histories whose records were known. */
+    /**
+ * Whether a trace has been settled. An anchor shows only some checkpoints at a time, so a person's decision also covers those in the
+ * range of that history that were signed before it.
+ */
+boolean excuses(UUID log, LogPoint trace, Instant signed) {
+ return excused.contains(trace) || forks.stream().anyMatch(fork -> fork.outcome() != LogFork.Outcome.USES && fork.log().equals(log)
+  && fork.from() < trace.count() && trace.count() <= fork.end().count() && signed.getEpochSecond() < fork.millis() / 1000);
+}
+
+/** The ends of the histories whose records were known. */
     List<LogPoint> ends() {
         return Stream.concat(forks.stream().filter(Fork::isKnown).map(Fork::end), chains.stream().filter(end -> !end.isOwn()).map(ChainEnd::point)).toList();
     }

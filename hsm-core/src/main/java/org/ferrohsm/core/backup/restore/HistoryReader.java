@@ -105,10 +105,10 @@ readOrigins(logs, baseline.log()); Map<String, ChainEnd> known = withAncestors(b
 for (Map.Entry<UUID, List<String>> log : logs.entrySet()) {
  List<String> chains = log.getValue();
  Baseline.Relation relation = baseline.relationOf(log.getKey(), origins).orElse(null);
-            for (int i = 0; relation != null && i < chains.size(); i++) {
+            List<String> settled = chains.stream().filter(chain -> Optional.ofNullable(known.get(chain)).filter(end -> !end.isOwn()).isPresent()).toList(); for (int i = 0; relation != null && i < chains.size(); i++) {
                 String chain = chains.get(i);
                 found.listed.add(chain);
-                if (isDue(known.get(chain), depth, chains.size() - i <= WATCHED)) {
+                if (isDue(known.get(chain), depth, isAmongNewest(chain, chains) || isAmongNewest(chain, settled))) {
                     for (ListedChain listed : ListedChain.all(place, chain + "/")) {
                         compare(baseline, relation, listed, found);
                     }
@@ -123,7 +123,9 @@ for (Map.Entry<UUID, List<String>> log : logs.entrySet()) {
         return new Found(joinAcrossGaps(found.branches), found.own, found.doubts, found.listed);
     }
 
-    private static Optional<ChainFile> firstFile(String chain) {
+    private static boolean isAmongNewest(String chain, List<String> chains) { return chains.subList(Math.max(0, chains.size() - WATCHED), chains.size()).contains(chain); }
+
+private static Optional<ChainFile> firstFile(String chain) {
         return ChainFile.parse(chain + "/0000000000.backup");
     }
 

@@ -45,7 +45,7 @@ public record ResumeService(ResumeParts parts) {
         return Stream.concat(other.obstacles().stream(), plans.stream().flatMap(plan -> plan.obstacles().stream().map(what -> "in " + plan.title() + ", " + what))).toList();
     }
 
-    /** Of several histories, it takes the longest. Records that no place has go with the last one. */
+    /** Of several histories, it takes the longest. Records that no place has go with it. */
     private Optional<Comparison> compare() {
         RunningCall.slow();
         parts.watch().look(false);
@@ -61,7 +61,7 @@ public record ResumeService(ResumeParts parts) {
             });
             return Optional.empty();
         }
-        return Optional.of(new Comparison(parts, open.stream().map(Divergence.Explained::branch).findFirst(), open.size() > 1 ? List.of() : found.unknown()));
+        return Optional.of(new Comparison(parts, open.stream().map(Divergence.Explained::branch).findFirst(), found.unknown()));
     }
 
     /** See {@link org.ferrohsm.core.admin.StoreOperations#resume}. */
@@ -72,7 +72,7 @@ public record ResumeService(ResumeParts parts) {
         StorePolicyEnforcer.throwAll(parts.store().write(tx -> other.plan(tx, takes, (plans, rows) -> {
             requirePossible(other, plans, choice, logins);
             return plans.stream().filter(TokenPlan::needsVotes)
-                .flatMap(plan -> plan.resumption(requester).ask(tx).map(refusal -> refusal.withPrefix("in " + plan.title() + ", ")).stream()).toList();
+                .flatMap(plan -> plan.resumption(requester).ask(tx, rows.filter(any -> plan.needsOtherVotes())).map(refusal -> refusal.withPrefix("in " + plan.title() + ", ")).stream()).toList();
         })));
         parts.watch().settle(other.branch, other.unknown, takes ? LogFork.Outcome.TAKEN : LogFork.Outcome.ASIDE, requester.actor(),
             settlement -> parts.store().write(tx -> other.plan(tx, takes, (plans, rows) -> {
