@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.audit.log;
 
+import org.ferrohsm.audit.tlog.Frontier;
+
 import java.util.HashMap;
 import java.util.Map;
 
@@ -48,10 +50,13 @@ final class AnchorCheck {
     /** Returns the size of the largest genuine checkpoint that matches the log, 0 if there is none. */
     long requireMatch(List<SignedNote> notes) throws AnchorException {
         AnchoredTree.Comparison comparison = tree.compare(notes);
-        Contradiction found = unexplained(comparison.contradictions(), true).orElse(null);
-        if (found == null) {
-            return comparison.matched();
-        }
+        requireExplained(comparison.contradictions()); return comparison.matched(); }
+
+/** See {@link AnchoredTree#unproved}. */
+void requireProved(SignedNote last, Frontier known) throws AnchorException { requireExplained(tree.unproved(last, known).stream().toList()); }
+
+private void requireExplained(List<Contradiction> contradictions) throws AnchorException {
+Contradiction found = unexplained(contradictions, true).orElse(null); if (found == null) { return; }
         try {
             tree.store().write(tx -> {
                 contradictionEntry.put(tx, found.note());

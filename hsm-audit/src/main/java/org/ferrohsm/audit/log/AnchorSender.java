@@ -349,7 +349,9 @@ public final class AnchorSender {
                             + " records: find out who emptied or replaced it. The next delivery fills it again",
                     null);
         }
-        return check.requireMatch(notes);
+        long matched = check.requireMatch(notes);
+if (!notes.isEmpty() && notes.get(notes.size() - 1).claimedSize(tree.origin()) > matched) { check.requireProved(notes.get(notes.size() - 1), spooled.kept()); }
+return matched;
     }
 
     private boolean recordComparison(StoreWriter tx, Comparison comparison) {

@@ -88,7 +88,24 @@ record AnchoredTree(TokenStore store, AuditLog log, AuditSettings settings, Engi
         return new Comparison(matched, contradictions);
     }
 
-    /** Whether the log has had keys for checkpoints. Only a young log has not, so there is little to read. */
+    /**
+ * An anchor's last checkpoint, if the records after it do not lead to the head. Whoever rewinds a store can also remove the records
+ * that would tell its root, so that counts as a contradiction. Older damage does not matter if {@code known} is its tree.
+ */
+Optional<Contradiction> unproved(SignedNote last, Frontier known) {
+ LogRoots roots = LogRoots.read(store, log, settings);
+ return verified(last, keys())
+  .filter(checkpoint -> roots.whole().isPresent() && checkpoint.size() > roots.first() && roots.at(checkpoint.size()).isEmpty())
+  .filter(checkpoint -> find(checkpoint.size(), known).filter(tree -> Arrays.equals(tree.root(), checkpoint.root()) && leadsTo(tree.copy(), roots.whole().orElseThrow())).isEmpty())
+  .map(checkpoint -> new Contradiction(last, checkpoint, roots.size()));
+}
+
+private boolean leadsTo(Frontier tree, Frontier whole) {
+ for (Iterator<byte[]> leaves = leaves(tree.size()); tree.size() < whole.size() && leaves.hasNext(); ) { tree.add(leaves.next()); }
+ return Arrays.equals(tree.root(), whole.root());
+}
+
+/** Whether the log has had keys for checkpoints. Only a young log has not, so there is little to read. */
     boolean hasHadKeys() {
         if (newest().size() > 0) {
             return true;

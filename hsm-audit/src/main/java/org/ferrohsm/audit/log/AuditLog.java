@@ -205,7 +205,7 @@ hold().admit(events); return queue.append(events);
         admission = check;
     }
 
-    /** From now on, {@code listener} is told why this process has stopped using keys, once for each reason. It must not block. */
+    /** From now on, {@code listener} is told once for each reason why keys or changes are refused, and when a hold ends. It must not block. */
     public void onStop(Consumer<String> listener) {
         guard.onStop(listener);
     }
@@ -225,7 +225,7 @@ Optional<AuditHead> lostHead(StoreReader tx) {
 Optional<LogHistory.Loss> goBack(StoreWriter tx) {
     return lostHead(tx).map(lost -> {
         LogHistory.Loss loss = longest.recent.lossOf(tx, LogPoint.of(lost));
-        guard.impose(Hold.ofAll(LogHistory.wentBack(lost.count())));
+        guard.pause(LogHistory.wentBack(lost.count()));
         longest.goBack(storedHead(tx), loss.shared());
         synchronized (lock) { run.doubtStart(); }
         return loss;

@@ -62,14 +62,17 @@ final class LogGuard {
     /** Reports the failure of a head that cannot be used. Uses under a lease fail too, until it is in order again. */
     HsmException refuse(HsmException failure) {
         confirmed = Confirmed.NEVER;
-        report(String.valueOf(failure.getMessage()));
+        report("no key can be used: " + failure.getMessage());
         return failure;
     }
 
     void impose(Hold next) {
- hold = next;
- if (next.isNone()) { reported.set(null); } else { report(String.valueOf(next.refusal().getMessage())); }
+ boolean wasHeld = !hold.isNone(); hold = next;
+ if (!next.isNone()) { report(next.summary() + ". " + Hold.WAY_OUT); } else if (wasHeld) { report("the store's other history is settled, and nothing waits for it any more"); }
 }
+
+/** Stops all keys for the moment that it takes to find out what was lost. */
+void pause(String reason) { hold = Hold.ofAll(reason); report(reason + ". No key works until it is known what was lost"); }
 
 Hold hold() { return hold; }
 

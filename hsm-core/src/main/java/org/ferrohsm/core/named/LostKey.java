@@ -116,7 +116,7 @@ record LostKey(
         for (long template : List.of(Cka.CKA_UNWRAP_TEMPLATE, Cka.CKA_DERIVE_TEMPLATE)) {
             Optional.ofNullable(binding.get(template)).ifPresent(value -> key.put(template, value));
         }
-        KeyStatus status = KeyStatus.ofValue(binding);
+        KeyStatus status = KeyStatus.ofValue(last).orNewer(KeyStatus.ofValue(binding));
         return KeyStates.sharesState(found)
                         && status.since() > KeyStatus.ofValue(last).since()
                 ? status.appliedTo(key.build())

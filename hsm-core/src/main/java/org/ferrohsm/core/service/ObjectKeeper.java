@@ -417,4 +417,7 @@ public final class ObjectKeeper {
     private static ObjectRef ref(HsmObject object) {
         return new ObjectRef(object.id(), object.onToken(), object.isPrivate());
     }
+
+/** A copy would keep the rights that another history of the store has taken from its original. */
+void requireNotHeld(Session session, HsmObject key) { gate.states().requireNotHeld(session, key, null); }
 }

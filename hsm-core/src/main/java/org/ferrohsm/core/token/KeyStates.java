@@ -103,14 +103,7 @@ public final class KeyStates {
     /** The status of the key's value, even if the key is hidden. */
     public KeyStatus ofValue(StoreReader tx, UUID token, HsmObject key) {
         KeyStatus own = KeyStatus.ofValue(key.attributes());
-        if (!sharesState(key)) {
-            return own;
-        }
-        KeyStatus newer = own.orNewer(KeyStatus.ofValue(bindings.of(tx, token, key)));
-        // A salvage suspends a value whose binding is damaged. That must not let a revoked key be resumed.
-        boolean isFinal = own.state() == KeyState.COMPROMISED
-                || (own.state() == KeyState.RETIRED && newer.state() != KeyState.COMPROMISED);
-        return isFinal && newer.state() != own.state() ? new KeyStatus(own.state(), newer.since()) : newer;
+        return sharesState(key) ? own.orNewer(KeyStatus.ofValue(bindings.of(tx, token, key))) : own;
     }
 
     /** Tells copies and running operations about the key's new row, in the transaction that writes it. */

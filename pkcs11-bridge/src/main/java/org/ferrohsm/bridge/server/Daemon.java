@@ -182,7 +182,7 @@ public final class Daemon {
                 Listener listener = listener(config)) {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> finish(listener, closed), "shutdown"));
             host.whenOpen(this::watchEngines);
-            host.whenOpen(runtime -> runtime.auditLog().onStop(reason -> log.say("no key can be used: " + reason)));
+            host.whenOpen(runtime -> runtime.auditLog().onStop(log::say));
             if (privateSocket != null) {
                 String starter = environment.getOrDefault("FERROHSM_STARTED_BY", "its user");
                 privateDaemon = new PrivateDaemon(privateSocket, config, starter, log);

@@ -72,9 +72,11 @@ private static <T> T unlessDamaged(Supplier<T> reading, T otherwise) {
   throw e; }
 }
 
-    /** Fails if another process has changed the entry since it was loaded. */
+    boolean isCurrent(StoreReader tx, Loaded loaded) { return stored(tx).head().equals(loaded.stored); }
+
+/** Fails if another process has changed the entry since it was loaded. */
     void save(StoreWriter tx, Loaded before, Settled after) {
-        if (!stored(tx).head().equals(before.stored)) {
+        if (!isCurrent(tx, before)) {
             throw Fault.FUNCTION_FAILED.because("another node has just dealt with the store's history: try again");
         }
         entries.save(tx, Settled.ENTRY, after);
@@ -98,7 +100,7 @@ void settling(Collection<LogPoint> settled, Runnable transaction) {
  boolean unmarks = settled.containsAll(shared.isEmpty() ? List.of(LogPoint.START) : shared) && store.raw().isMarkedLost();
  if (unmarks && !shared.isEmpty()) { store.raw().markLost(false); }
  try { transaction.run(); } catch (RuntimeException e) { if (unmarks) { store.raw().markLost(true); } throw e; }
- if (unmarks) { store.raw().markLost(false); }
+ if (unmarks) { store.raw().markLost(!store.read(this::traces).traces().isEmpty()); }
 }
 
     private Optional<RestoredFrom> origin() {

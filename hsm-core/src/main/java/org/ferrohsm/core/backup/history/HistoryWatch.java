@@ -74,7 +74,7 @@ private final SenderParts parts;
     private final ContinuousBackups backups;
     private final HistoryRows rows;
     private final List<PlaceLook> looks;
-    private final boolean isOff;
+    private final Settlements settlements; private final boolean isOff;
 
     private final Map<LogPoint, Trace> traces = new ConcurrentHashMap<>();
 
@@ -99,7 +99,7 @@ private final Map<LogPoint, Instant> signedAt = new ConcurrentHashMap<>();
         this.backups = backups;
         this.rows = new HistoryRows(store, parts.audit(), history, backups);
         this.looks = readers.stream().map(reader -> new PlaceLook(reader, executor, parts.failures(), () -> hasNews.set(true))).toList();
-        this.isOff = isOff;
+        this.settlements = new Settlements(parts, history, rows, looks, signedAt); this.isOff = isOff;
     }
 
     /** Looks before the first client is served. A store that is damaged or full still opens. */
@@ -250,7 +250,7 @@ try { loaded = rows.load(); found = divergence(loaded.settled()); } catch (Runti
         history.impose(isOff ? Hold.NONE : isBlind() ? UNCOMPARED : found.hold());
         attempt("recording another history", () -> { share(found);
             if (found.olderNodes().isEmpty()) {
-                settleUses(loaded, found);
+                settlements.ofUses(loaded, found);
             }
         });
         return found;
@@ -309,67 +309,14 @@ List<Trace> missing = traces.values().stream().filter(trace -> unshared.contains
         }
     }
 
-    private void settleUses(HistoryRows.Loaded loaded, Divergence found) {
-        List<Divergence.Explained> harmless = found.explained().stream().filter(each -> !each.branch().isOpen()).toList();
-        Settled before = loaded.settled(); List<Fork> forks = harmless.stream().flatMap(each -> recordOf(each, before).stream()).toList();
-        if (!forks.isEmpty() || !accounting(before, before.head(), harmless, List.of()).equals(before)
-                || (before.origin().isPresent() && before.head().equals(LogPoint.START))) {
-            rows.settling(points(harmless, List.of()), () -> store.write(tx -> {
-                Settled after = before;
-                for (Fork fork : forks) {
-                    parts.audit().append(tx, fork.event().build());
-                    after = after.with(fork, Optional.empty());
-                }
-                rows.save(tx, loaded, accounting(after, history.head(tx), harmless, List.of()));
-                return true;
-            }));
-        }
-    }
-
-    /** An auditor excuses no checkpoint that was signed long after its fork's record, so a late one needs that record again. */
-private Optional<Fork> recordOf(Divergence.Explained harmless, Settled before) {
- Branch branch = harmless.branch();
- if (!branch.isSettled()) { return Optional.of(fork(branch, LogFork.Outcome.USES)); }
- return before.forks().stream().filter(fork -> fork.end().equals(branch.end())).reduce((earlier, later) -> later)
-  .filter(fork -> harmless.traces().stream().map(point -> signedAt.getOrDefault(point, Instant.MIN)).anyMatch(Instant.ofEpochMilli(fork.millis())::isBefore))
-  .map(fork -> fork(branch, fork.outcome()));
-}
-
-private Fork fork(Branch branch, LogFork.Outcome outcome) {
-        return new Fork(branch.log(), branch.from().count(), branch.end(), outcome, branch.writer(), parts.clock().millis());
-    }
-
-    private Settled accounting(Settled before, LogPoint head, List<Divergence.Explained> settled, List<Trace> unknown) {
-        boolean hasAll = !looks.isEmpty() && looks.stream().allMatch(look -> look.problem().isEmpty());
-        return before.with(head, before.origin(),
-            Stream.concat(settled.stream().flatMap(each -> each.branch().chains().stream()), looks.stream().flatMap(look -> look.found().own().stream())).toList(),
-            chain -> !hasAll || looks.stream().anyMatch(look -> look.found().listed().contains(chain)),
-            points(settled, unknown)); }
-
-private static List<LogPoint> points(List<Divergence.Explained> settled, List<Trace> unknown) {
- return Stream.concat(settled.stream().flatMap(each -> each.traces().stream()), unknown.stream().map(Trace::point)).toList(); }
-
-    /**
+        /**
      * Ends the hold of a branch, and of traces that belong to none.
      *
      * @param transaction runs its argument in the transaction that has the approvals
      */
     public synchronized void settle(Optional<Branch> branch, List<Trace> unknown, LogFork.Outcome outcome, Actor actor, Consumer<Consumer<StoreWriter>> transaction) {
-        HistoryRows.Loaded loaded = rows.load();
-        if (branch.filter(open -> !open.knowing(loaded.settled().ends()).since().equals(open.since())).isPresent()) {
-            throw Fault.FUNCTION_FAILED.because("another command has just dealt with this history: look again");
-        }
-        List<Divergence.Explained> settled = branch.stream().map(open -> new Divergence.Explained(open, tracesIn(open, List.copyOf(traces.values())))).toList();
-        List<Fork> forks = Stream.concat(branch.stream().map(open -> fork(open, outcome)),
-            unknown.stream().limit(1).map(last -> new Fork(parts.audit().id(), 0, last.point(), LogFork.Outcome.ASIDE, "", parts.clock().millis()))).toList();
-        rows.settling(points(settled, unknown), () -> transaction.accept(tx -> {
-            Settled after = loaded.settled();
-            for (Fork fork : forks) {
-                parts.audit().append(tx, fork.event().actor(actor).build());
-                after = after.with(fork, branch.filter(open -> open.relation() == Baseline.Relation.REPLACEMENT).map(Branch::log));
-            }
-            rows.save(tx, loaded, accounting(after, history.head(tx), settled, unknown)); }));
-        judge();
+        settlements.byPerson(branch.map(open -> new Divergence.Explained(open, tracesIn(open, List.copyOf(traces.values())))), unknown, outcome, actor, transaction);
+judge();
     }
 
     @Override

@@ -83,7 +83,7 @@ obstacles.add("its keys and rights, because its chain is damaged or does not ope
     }
 
     private boolean differs(StoreWriter tx, TokenRow token, TokenSummary logged) {
- try { return parts.coverage().compare(tx, token, logged).isPresent(); } catch (HsmException damaged) { return true; }
+ try { parts.coverage().removeUncovered(tx, token.id()); return parts.coverage().compare(tx, token, logged).isPresent(); } catch (HsmException damaged) { return true; }
 }
 
 /** Why the other history's rows could not be read. */
