@@ -30,8 +30,10 @@ public final class Stores {
         return url.startsWith("postgres://") || url.startsWith("postgresql://");
     }
 
-/** Whether the URL of a remote store has {@code accept-loss=true}, with which the store can only be backed up. */
-public static boolean acceptsLoss(String url) { return PostgresStore.acceptsLoss(url); }
+    /** Whether the URL of a remote store has {@code accept-loss=true}, with which the store can only be backed up. */
+    public static boolean acceptsLoss(String url) {
+        return PostgresStore.acceptsLoss(url);
+    }
 
     /**
      * Opens a store on this machine, making it if need be. {@code sqlite:PATH} takes PATH literally: nothing is decoded or
@@ -110,6 +112,8 @@ public static boolean acceptsLoss(String url) { return PostgresStore.acceptsLoss
         }
     }
 
-/** Whether a remote store has been created. Opening it would create its tables, which would be in the way of a restored dump. */
-public static boolean hasTables(String url) { return PostgresMaintenance.hasTables(url); }
+    /** Whether a remote store has been created. Opening it would create its tables, which would be in the way of a restored dump. */
+    public static boolean hasTables(String url) {
+        return PostgresMaintenance.hasTables(url);
+    }
 }

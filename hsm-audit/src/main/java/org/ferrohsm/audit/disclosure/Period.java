@@ -61,7 +61,9 @@ public final class Period {
     }
 
     static ProofScan proofScan(LogReading log) {
-        return new ProofScan(log, record -> record.event().is(AuditAction.TALLY) || fork(record).isPresent());
+        return new ProofScan(
+                log,
+                record -> record.event().is(AuditAction.TALLY) || fork(record).isPresent());
     }
 
     /** Empty unless it records another history of its own log. */
@@ -90,7 +92,9 @@ public final class Period {
                     + time(whole.since().toEpochMilli()) + " to "
                     + time(whole.until().toEpochMilli()));
         }
-        List<RecordedFork> forks = scan.found().stream().flatMap(proven -> fork(proven.record()).stream()).toList();
+        List<RecordedFork> forks = scan.found().stream()
+                .flatMap(proven -> fork(proven.record()).stream())
+                .toList();
         if (forks.size() > MOST_FORKS) {
             throw Fault.ARGUMENTS_BAD.because("the log has over " + MOST_FORKS
                     + " records of other histories: give fewer archives, or run `ferrohsm audit prune`");
@@ -196,10 +200,13 @@ public final class Period {
     /** Why the period is not complete: another history has parted before its end, and was recorded after its beginning. */
     public Optional<String> lostRecords() {
         return forks.stream()
-                .filter(each -> each.fork().from() <= parts.get(parts.size() - 1).seq())
+                .filter(each ->
+                        each.fork().from() <= parts.get(parts.size() - 1).seq())
                 .filter(each -> !each.recorded().isBefore(since())
-                        || (!each.isRepeated() && each.seq() >= parts.get(0).tally.from()))
-                .map(each -> "Records of the period can be lost, and the file neither shows nor counts them. " + each.sentence())
+                        || (!each.isRepeated()
+                                && each.seq() >= parts.get(0).tally.from()))
+                .map(each -> "Records of the period can be lost, and the file neither shows nor counts them. "
+                        + each.sentence())
                 .findFirst();
     }
 

@@ -145,7 +145,8 @@ public final class Pinning {
             if (arrived.isBefore(period.until().plus(LONG_AFTER))) {
                 reached = arrived;
             }
-            if (kept.verdict() != Verdict.MATCHES && notes.excuse(period.forks(), kept.checkpoint(), Optional.of(signed))) {
+            if (kept.verdict() != Verdict.MATCHES
+                    && notes.excuse(period.forks(), kept.checkpoint(), Optional.of(signed))) {
                 continue;
             }
             if (kept.verdict() == Verdict.DIFFERS) {

@@ -68,7 +68,9 @@ public record Summary(Period period, Claims claims) {
     /** The claims for people, no stronger than the period allows. */
     public List<String> sentences() {
         String caveat = period.lostRecords().isPresent() ? ", not counting lost records" : "";
-        return claims.sentences(period.earlierLeases().isPresent()).stream().map(sentence -> sentence + caveat).toList();
+        return claims.sentences(period.earlierLeases().isPresent()).stream()
+                .map(sentence -> sentence + caveat)
+                .toList();
     }
 
     /** See {@link Period#earlierLeases}; empty if no claim depends on leases. */

@@ -2,22 +2,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.audit.log;
 
-import org.ferrohsm.audit.tlog.Frontier;
-
-import java.util.HashMap;
-import java.util.Map;
-
-import org.ferrohsm.audit.tlog.Checkpoint;
-import org.ferrohsm.audit.tlog.NoteException;
-
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.audit.tlog.Checkpoint;
+import org.ferrohsm.audit.tlog.Frontier;
+import org.ferrohsm.audit.tlog.NoteException;
 import org.ferrohsm.audit.tlog.SignedNote;
-import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreReader;
@@ -50,13 +46,20 @@ final class AnchorCheck {
     /** Returns the size of the largest genuine checkpoint that matches the log, 0 if there is none. */
     long requireMatch(List<SignedNote> notes) throws AnchorException {
         AnchoredTree.Comparison comparison = tree.compare(notes);
-        requireExplained(comparison.contradictions()); return comparison.matched(); }
+        requireExplained(comparison.contradictions());
+        return comparison.matched();
+    }
 
-/** See {@link AnchoredTree#unproved}. */
-void requireProved(SignedNote last, Frontier known) throws AnchorException { requireExplained(tree.unproved(last, known).stream().toList()); }
+    /** See {@link AnchoredTree#unproved}. */
+    void requireProved(SignedNote last, Frontier known) throws AnchorException {
+        requireExplained(tree.unproved(last, known).stream().toList());
+    }
 
-private void requireExplained(List<Contradiction> contradictions) throws AnchorException {
-Contradiction found = unexplained(contradictions, true).orElse(null); if (found == null) { return; }
+    private void requireExplained(List<Contradiction> contradictions) throws AnchorException {
+        Contradiction found = unexplained(contradictions, true).orElse(null);
+        if (found == null) {
+            return;
+        }
         try {
             tree.store().write(tx -> {
                 contradictionEntry.put(tx, found.note());
@@ -65,13 +68,18 @@ Contradiction found = unexplained(contradictions, true).orElse(null); if (found 
         } catch (StoreException e) {
             // The other processes learn it from the anchor.
         }
-        throw new AnchorException(found.sentence(anchor) + ". " + Hold.WAY_OUT, null); }
+        throw new AnchorException(found.sentence(anchor) + ". " + Hold.WAY_OUT, null);
+    }
 
-/** The last of these, unless they all belong to a settled history. A hold has then been imposed. */
-private Optional<Contradiction> unexplained(List<Contradiction> found, boolean canBeVerified) {
- Map<LogPoint, Instant> points = new HashMap<>(); found.forEach(each -> points.put(each.point(), each.note().claimedTime(List.of()).orElse(Instant.MAX)));
- return found.stream().reduce((earlier, later) -> later).filter(last -> !tree.log().observer.explains(points, last.sentence(anchor), canBeVerified));
-}
+    /** The last of these, unless they all belong to a settled history. A hold has then been imposed. */
+    private Optional<Contradiction> unexplained(List<Contradiction> found, boolean canBeVerified) {
+        Map<LogPoint, Instant> points = new HashMap<>();
+        found.forEach(each ->
+                points.put(each.point(), each.note().claimedTime(List.of()).orElse(Instant.MAX)));
+        return found.stream()
+                .reduce((earlier, later) -> later)
+                .filter(last -> !tree.log().observer.explains(points, last.sentence(anchor), canBeVerified));
+    }
 
     /** Stops this process too if another has saved a contradiction. */
     void followOthers() {
@@ -83,21 +91,37 @@ private Optional<Contradiction> unexplained(List<Contradiction> found, boolean c
     }
 
     /** Stops the use of keys if the saved contradiction or the newest of {@code recent} contradicts the log. */
-void compareNewest(List<SignedNote> recent) {
- String origin = tree.origin(); long present = tree.size();
- // After a fork, the last checkpoint need not be the largest.
- long newest = recent.stream().mapToLong(note -> note.claimedSize(origin)).filter(size -> size <= present).reduce(0, (earlier, later) -> later);
- List<SignedNote> notes = Stream.concat( recent.stream().filter(note -> note.claimedSize(origin) >= newest), tree.store().read(contradictionEntry::get).stream()) .toList();
- unexplained(tree.compare(notes).contradictions(), true);
- if (!recent.isEmpty() && tree.keys().isEmpty()) {
-  // A store gets its keys with its first anchor, so this is a copy from before that.
-  unexplained(recent.stream().filter(note -> note.claimedSize(origin) > present).flatMap(note -> claimed(note, present).stream()).toList(), false);
- }
-}
+    void compareNewest(List<SignedNote> recent) {
+        String origin = tree.origin();
+        long present = tree.size();
+        // After a fork, the last checkpoint need not be the largest.
+        long newest = recent.stream()
+                .mapToLong(note -> note.claimedSize(origin))
+                .filter(size -> size <= present)
+                .reduce(0, (earlier, later) -> later);
+        List<SignedNote> notes = Stream.concat(
+                        recent.stream().filter(note -> note.claimedSize(origin) >= newest),
+                        tree.store().read(contradictionEntry::get).stream())
+                .toList();
+        unexplained(tree.compare(notes).contradictions(), true);
+        if (!recent.isEmpty() && tree.keys().isEmpty()) {
+            // A store gets its keys with its first anchor, so this is a copy from before that.
+            unexplained(
+                    recent.stream()
+                            .filter(note -> note.claimedSize(origin) > present)
+                            .flatMap(note -> claimed(note, present).stream())
+                            .toList(),
+                    false);
+        }
+    }
 
-private static Optional<Contradiction> claimed(SignedNote note, long present) {
- try { return Optional.of(new Contradiction(note, Checkpoint.parse(note.text()), present)); } catch (NoteException e) { return Optional.empty(); }
-}
+    private static Optional<Contradiction> claimed(SignedNote note, long present) {
+        try {
+            return Optional.of(new Contradiction(note, Checkpoint.parse(note.text()), present));
+        } catch (NoteException e) {
+            return Optional.empty();
+        }
+    }
 
     /** Empty if there has been none, or its entry is not genuine. */
     Optional<Compared> compared(StoreReader tx) {

@@ -350,8 +350,10 @@ public final class AnchorSender {
                     null);
         }
         long matched = check.requireMatch(notes);
-if (!notes.isEmpty() && notes.get(notes.size() - 1).claimedSize(tree.origin()) > matched) { check.requireProved(notes.get(notes.size() - 1), spooled.kept()); }
-return matched;
+        if (!notes.isEmpty() && notes.get(notes.size() - 1).claimedSize(tree.origin()) > matched) {
+            check.requireProved(notes.get(notes.size() - 1), spooled.kept());
+        }
+        return matched;
     }
 
     private boolean recordComparison(StoreWriter tx, Comparison comparison) {
@@ -399,7 +401,8 @@ return matched;
     /** Delivers a checkpoint with the tree {@code kept}. It takes the place of those in the spool up to {@code number}. */
     private void send(SignedNote note, Checkpoint checkpoint, Frontier kept, long number, AnchorSpool.State spooled)
             throws AnchorException {
-        tree.log().observer.beforeAnchoring(checkpoint.size()); calls.call(SEND_LIMIT, () -> {
+        tree.log().observer.beforeAnchoring(checkpoint.size());
+        calls.call(SEND_LIMIT, () -> {
             anchor.keep(new AnchoredTree.Delivery(tree, note, checkpoint, spooled.kept(), check::requireMatch));
             return true;
         });

@@ -3,7 +3,6 @@
 package org.ferrohsm.audit.log;
 
 import java.util.ArrayList;
-
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
@@ -66,7 +65,8 @@ record AnchoredTree(TokenStore store, AuditLog log, AuditSettings settings, Engi
         }
         List<NoteKey> keys = keys();
         LogRoots roots = LogRoots.read(store, log, settings);
-        long matched = 0; List<Contradiction> contradictions = new ArrayList<>();
+        long matched = 0;
+        List<Contradiction> contradictions = new ArrayList<>();
         for (SignedNote note : notes) {
             Optional<Checkpoint> whole =
                     verified(note, keys).filter(any -> note.signatures().size() >= keys.size());
@@ -81,7 +81,8 @@ record AnchoredTree(TokenStore store, AuditLog log, AuditSettings settings, Engi
             }
             Optional<Boolean> matches = roots.at(checkpoint.size()).map(root -> Arrays.equals(root, checkpoint.root()));
             if (checkpoint.size() > roots.size() || !matches.orElse(true)) {
-                contradictions.add(new Contradiction(note, checkpoint, roots.size())); } else if (matches.isPresent() && whole.isPresent()) {
+                contradictions.add(new Contradiction(note, checkpoint, roots.size()));
+            } else if (matches.isPresent() && whole.isPresent()) {
                 matched = Math.max(matched, checkpoint.size());
             }
         }
@@ -89,23 +90,30 @@ record AnchoredTree(TokenStore store, AuditLog log, AuditSettings settings, Engi
     }
 
     /**
- * An anchor's last checkpoint, if the records after it do not lead to the head. Whoever rewinds a store can also remove the records
- * that would tell its root, so that counts as a contradiction. Older damage does not matter if {@code known} is its tree.
- */
-Optional<Contradiction> unproved(SignedNote last, Frontier known) {
- LogRoots roots = LogRoots.read(store, log, settings);
- return verified(last, keys())
-  .filter(checkpoint -> roots.whole().isPresent() && checkpoint.size() > roots.first() && roots.at(checkpoint.size()).isEmpty())
-  .filter(checkpoint -> find(checkpoint.size(), known).filter(tree -> Arrays.equals(tree.root(), checkpoint.root()) && leadsTo(tree.copy(), roots.whole().orElseThrow())).isEmpty())
-  .map(checkpoint -> new Contradiction(last, checkpoint, roots.size()));
-}
+     * An anchor's last checkpoint, if the records after it do not lead to the head. Whoever rewinds a store can also remove the records
+     * that would tell its root, so that counts as a contradiction. Older damage does not matter if {@code known} is its tree.
+     */
+    Optional<Contradiction> unproved(SignedNote last, Frontier known) {
+        LogRoots roots = LogRoots.read(store, log, settings);
+        return verified(last, keys())
+                .filter(checkpoint -> roots.whole().isPresent()
+                        && checkpoint.size() > roots.first()
+                        && roots.at(checkpoint.size()).isEmpty())
+                .filter(checkpoint -> find(checkpoint.size(), known)
+                        .filter(tree -> Arrays.equals(tree.root(), checkpoint.root())
+                                && leadsTo(tree.copy(), roots.whole().orElseThrow()))
+                        .isEmpty())
+                .map(checkpoint -> new Contradiction(last, checkpoint, roots.size()));
+    }
 
-private boolean leadsTo(Frontier tree, Frontier whole) {
- for (Iterator<byte[]> leaves = leaves(tree.size()); tree.size() < whole.size() && leaves.hasNext(); ) { tree.add(leaves.next()); }
- return Arrays.equals(tree.root(), whole.root());
-}
+    private boolean leadsTo(Frontier tree, Frontier whole) {
+        for (Iterator<byte[]> leaves = leaves(tree.size()); tree.size() < whole.size() && leaves.hasNext(); ) {
+            tree.add(leaves.next());
+        }
+        return Arrays.equals(tree.root(), whole.root());
+    }
 
-/** Whether the log has had keys for checkpoints. Only a young log has not, so there is little to read. */
+    /** Whether the log has had keys for checkpoints. Only a young log has not, so there is little to read. */
     boolean hasHadKeys() {
         if (newest().size() > 0) {
             return true;

@@ -157,9 +157,13 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
     }
 
     /** Stops the use of keys if an anchor is known to contradict the log. No server is asked. */
-public void compareNewest() { senders.forEach(AnchorSender::compareNewest); }
+    public void compareNewest() {
+        senders.forEach(AnchorSender::compareNewest);
+    }
 
-public LogHistory history() { return new LogHistory(tree); }
+    public LogHistory history() {
+        return new LogHistory(tree);
+    }
 
     /** With new keys, no checkpoint that an anchor has would be genuine any more, and so none could contradict the log. */
     @Override
@@ -301,9 +305,12 @@ public LogHistory history() { return new LogHistory(tree); }
     /** Gives healthy anchors a moment for the last checkpoint. Whatever is left stays in the spools. */
     @Override
     public void close() {
-        try { if (isPending()) {
-// The wait for the places must not use up the anchors' time.
-tree.log().observer.beforeAnchoring(tree.size()); } CompletableFuture.allOf(senders.stream()
+        try {
+            if (isPending()) {
+                // The wait for the places must not use up the anchors' time.
+                tree.log().observer.beforeAnchoring(tree.size());
+            }
+            CompletableFuture.allOf(senders.stream()
                             .filter(sender -> sender.isPending() && sender.isHealthy())
                             .map(AnchorSender::startLast)
                             .toArray(CompletableFuture<?>[]::new))

@@ -2,21 +2,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.audit.log;
 
-import org.ferrohsm.audit.record.Impact;
-
-import java.util.Optional;
-import org.ferrohsm.audit.record.AuditRecord;
-
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.audit.record.Impact;
 import org.ferrohsm.audit.tlog.TreeHash;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -49,7 +47,8 @@ public final class AuditLog implements AutoCloseable {
     private final long epochLength;
     private final LogRun run;
     private final Refusals refusals;
-    final LogGuard guard; final LongestHead longest;
+    final LogGuard guard;
+    final LongestHead longest;
     private final CommitQueue queue = new CommitQueue(this::commit);
     private final Function<StoreReader, AuditHead> readHead = this::head;
 
@@ -61,7 +60,7 @@ public final class AuditLog implements AutoCloseable {
 
     private volatile Consumer<AuditEvent> recordListener = event -> {};
 
-volatile LogHistory.Observer observer;
+    volatile LogHistory.Observer observer;
 
     /** The end of the chain as last seen; right only while the store's head equals it. */
     private @Nullable ChainState cached;
@@ -69,8 +68,12 @@ volatile LogHistory.Observer observer;
     private boolean closed;
 
     private AuditLog(TokenStore store, AuditSettings settings, long epochLength, LongestHead longest) {
-        this.guard = new LogGuard(store, longest); this.longest = longest;
-this.observer = (checkpoints, sentence, canBeVerified) -> { guard.impose(Hold.ofAll(sentence)); return false; };
+        this.guard = new LogGuard(store, longest);
+        this.longest = longest;
+        this.observer = (checkpoints, sentence, canBeVerified) -> {
+            guard.impose(Hold.ofAll(sentence));
+            return false;
+        };
         this.store = store;
         this.settings = settings;
         this.epochLength = epochLength;
@@ -132,9 +135,12 @@ this.observer = (checkpoints, sentence, canBeVerified) -> { guard.impose(Hold.of
      *
      * @return the first one's number
      */
-    public long append(StoreWriter tx, List<AuditEvent> events) { hold().admit(events); return appendAdmitted(tx, events); }
+    public long append(StoreWriter tx, List<AuditEvent> events) {
+        hold().admit(events);
+        return appendAdmitted(tx, events);
+    }
 
-private long appendAdmitted(StoreWriter tx, List<AuditEvent> events) {
+    private long appendAdmitted(StoreWriter tx, List<AuditEvent> events) {
         synchronized (lock) {
             boolean done = false;
             try {
@@ -169,7 +175,8 @@ private long appendAdmitted(StoreWriter tx, List<AuditEvent> events) {
      */
     public long append(List<AuditEvent> events) {
         // This comes before the queue, where a refusal would fail the records of other threads too.
-hold().admit(events); return queue.append(events);
+        hold().admit(events);
+        return queue.append(events);
     }
 
     public Refusals refusals() {
@@ -211,26 +218,30 @@ hold().admit(events); return queue.append(events);
     }
 
     /** What waits because the store has another history. */
-public Hold hold() { return guard.hold(); }
+    public Hold hold() {
+        return guard.hold();
+    }
 
-/** The longest head that this process has seen, if the store has an earlier or another history of the same log. */
-Optional<AuditHead> lostHead(StoreReader tx) {
-    AuditHead head = storedHead(tx);
-    return Optional.ofNullable(longest.accept(tx, head))
-        .filter(lost -> lost.log().equals(head.log()))
-        .filter(lost -> head.count() <= lost.count() || LongestHead.hasAnother(tx, LogPoint.of(lost)));
-}
+    /** The longest head that this process has seen, if the store has an earlier or another history of the same log. */
+    Optional<AuditHead> lostHead(StoreReader tx) {
+        AuditHead head = storedHead(tx);
+        return Optional.ofNullable(longest.accept(tx, head))
+                .filter(lost -> lost.log().equals(head.log()))
+                .filter(lost -> head.count() <= lost.count() || LongestHead.hasAnother(tx, LogPoint.of(lost)));
+    }
 
-/** See {@link LogHistory#goBack}. */
-Optional<LogHistory.Loss> goBack(StoreWriter tx) {
-    return lostHead(tx).map(lost -> {
-        LogHistory.Loss loss = longest.recent.lossOf(tx, LogPoint.of(lost));
-        guard.pause(LogHistory.wentBack(lost.count()));
-        longest.goBack(storedHead(tx), loss.shared());
-        synchronized (lock) { run.doubtStart(); }
-        return loss;
-    });
-}
+    /** See {@link LogHistory#goBack}. */
+    Optional<LogHistory.Loss> goBack(StoreWriter tx) {
+        return lostHead(tx).map(lost -> {
+            LogHistory.Loss loss = longest.recent.lossOf(tx, LogPoint.of(lost));
+            guard.pause(LogHistory.wentBack(lost.count()));
+            longest.goBack(storedHead(tx), loss.shared());
+            synchronized (lock) {
+                run.doubtStart();
+            }
+            return loss;
+        });
+    }
 
     /** Fails if the log takes no records, or an anchor contradicts it. */
     void requireRunning(StoreReader tx) {
@@ -270,9 +281,16 @@ Optional<LogHistory.Loss> goBack(StoreWriter tx) {
 
     /** The log's end, which is authentic and extends the longest that this process has seen. */
     AuditHead head(StoreReader tx) {
-        AuditHead head = storedHead(tx); guard.requireExtended(tx, head); return head; }
+        AuditHead head = storedHead(tx);
+        guard.requireExtended(tx, head);
+        return head;
+    }
 
-private AuditHead storedHead(StoreReader tx) { synchronized (lock) { return current(tx).head(); } }
+    private AuditHead storedHead(StoreReader tx) {
+        synchronized (lock) {
+            return current(tx).head();
+        }
+    }
 
     LogSummary savedSummary(StoreReader tx) {
         return LogSummary.load(tx, settings.sealer(head(tx).log()));
@@ -290,7 +308,8 @@ private AuditHead storedHead(StoreReader tx) { synchronized (lock) { return curr
         try {
             firsts = store.write(tx -> {
                 List<Long> numbers = new ArrayList<>(batches.size());
-                long next = appendAdmitted(tx, batches.stream().flatMap(List::stream).toList());
+                long next = appendAdmitted(
+                        tx, batches.stream().flatMap(List::stream).toList());
                 for (List<AuditEvent> batch : batches) {
                     numbers.add(next);
                     next += batch.size();
@@ -310,7 +329,8 @@ private AuditHead storedHead(StoreReader tx) { synchronized (lock) { return curr
         ChainState state = current(tx);
         guard.requireExtended(tx, state.head());
         // An anchor that contradicts the log takes no checkpoints, so the way out of that must not wait for it.
-if (events.stream().anyMatch(NewWork::includes) && (hold().isNone() || events.stream().map(Impact::of).anyMatch(Impact.USE::equals))) {
+        if (events.stream().anyMatch(NewWork::includes)
+                && (hold().isNone() || events.stream().map(Impact::of).anyMatch(Impact.USE::equals))) {
             admission.check(tx);
         }
         long epoch = state.key().epoch();
@@ -329,7 +349,10 @@ if (events.stream().anyMatch(NewWork::includes) && (hold().isNone() || events.st
     }
 
     private ChainState add(StoreWriter tx, ChainState state, AuditEvent event) {
-        AuditRecord next = run.record(state, event); byte[] record = next.encode(); byte[] leaf = TreeHash.leaf(record); longest.recent.add(next, leaf);
+        AuditRecord next = run.record(state, event);
+        byte[] record = next.encode();
+        byte[] leaf = TreeHash.leaf(record);
+        longest.recent.add(next, leaf);
         try {
             tx.appendAudit(new AuditRow(state.count(), record, state.key().mac(leaf)));
         } catch (StoreConflictException e) {

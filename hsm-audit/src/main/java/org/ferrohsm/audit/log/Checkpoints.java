@@ -235,7 +235,8 @@ public final class Checkpoints {
             TreeState tree = TreeState.load(tx, settings.sealer(draft.id));
             events.add(Segments.start(tree.frontier(), keys(tx, draft))
                     .with(Tally.BEGINS, tree.tally().orElseThrow().since()));
-            events.addAll(draft.summary.events()); events.addAll(log.observer.forksBeyond(tx, end.head.count()));
+            events.addAll(draft.summary.events());
+            events.addAll(log.observer.forksBeyond(tx, end.head.count()));
             if (log.append(tx, events) != end.head.count()) {
                 throw Fault.FUNCTION_FAILED.because("the clock has just been set back: try again");
             }

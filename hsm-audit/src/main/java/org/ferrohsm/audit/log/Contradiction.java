@@ -3,7 +3,6 @@
 package org.ferrohsm.audit.log;
 
 import org.ferrohsm.audit.tlog.Checkpoint;
-
 import org.ferrohsm.audit.tlog.SignedNote;
 
 /**
@@ -12,9 +11,12 @@ import org.ferrohsm.audit.tlog.SignedNote;
  * @param present the number of records in the store
  */
 record Contradiction(SignedNote note, Checkpoint checkpoint, long present) {
-    LogPoint point() { return LogPoint.of(checkpoint.size(), checkpoint.root()); }
+    LogPoint point() {
+        return LogPoint.of(checkpoint.size(), checkpoint.root());
+    }
 
-String sentence(String anchor) { long size = checkpoint.size();
+    String sentence(String anchor) {
+        long size = checkpoint.size();
         return "the anchor " + anchor + " has a checkpoint of " + size + " records"
                 + (size > present
                         ? ", and the store's audit log has " + present

@@ -18,7 +18,8 @@ final class CountedLease implements Lease {
     private final LeaseTerms terms;
     private final long openedSeq;
     private final long deadlineNanos;
-    private final long day; private final int rewinds;
+    private final long day;
+    private final int rewinds;
 
     /** Uses begun, beyond the terms' maximum where some were refused; negative once frozen. */
     private final AtomicLong uses = new AtomicLong();
@@ -39,7 +40,8 @@ final class CountedLease implements Lease {
             long day,
             boolean continues) {
         this.owner = owner;
-        this.day = day; this.rewinds = owner.longestHead().rewinds();
+        this.day = day;
+        this.rewinds = owner.longestHead().rewinds();
         this.uses.set(continues ? 0 : 1);
         this.key = key;
         this.details = details;
@@ -66,10 +68,13 @@ final class CountedLease implements Lease {
     }
 
     boolean isExpired(long nowNanos) {
-        return nowNanos - deadlineNanos >= 0 || owner.today() != day || isLost(); }
+        return nowNanos - deadlineNanos >= 0 || owner.today() != day || isLost();
+    }
 
-/** Whether the store has lost the record of its opening. It then covers no more uses, and no record closes it. */
-boolean isLost() { return owner.longestHead().hasLost(openedSeq, rewinds); }
+    /** Whether the store has lost the record of its opening. It then covers no more uses, and no record closes it. */
+    boolean isLost() {
+        return owner.longestHead().hasLost(openedSeq, rewinds);
+    }
 
     boolean isFrozen() {
         return uses.get() < 0;

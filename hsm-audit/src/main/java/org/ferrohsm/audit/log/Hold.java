@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.ferrohsm.audit.record.Actor;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
-import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.audit.record.Impact;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 
@@ -82,7 +82,9 @@ public final class Hold {
         } else if (is(action, AuditAction.CLIENT_CHANGE)) {
             if (!change.startsWith("add ") && !change.startsWith("create ")) {
                 // Released records have the client's name only in their sentence.
-                Stream.of(change.split("[\\s,;:()\"]+", -1)).map(RequesterId::clientLogin).forEach(taken.logins::add);
+                Stream.of(change.split("[\\s,;:()\"]+", -1))
+                        .map(RequesterId::clientLogin)
+                        .forEach(taken.logins::add);
             }
         } else {
             taken.issuers |= is(action, AuditAction.ISSUER_CHANGE);
@@ -104,9 +106,10 @@ public final class Hold {
 
     /** What has happened, and what waits. */
     public String summary() {
-        return reason + (stopsAll
-                ? ". Destroyed keys and spent approvals may be back, so no key works"
-                : ". Changes and approved uses wait, and so do the keys and callers that it has restricted");
+        return reason
+                + (stopsAll
+                        ? ". Destroyed keys and spent approvals may be back, so no key works"
+                        : ". Changes and approved uses wait, and so do the keys and callers that it has restricted");
     }
 
     public boolean stopsAll() {
@@ -125,9 +128,14 @@ public final class Hold {
     }
 
     /** Fails if the other history has changed a JWT issuer of this token, whose keys are no objects. */
-public void requireIssuers(UUID token) { Taken taken = tokens.get(token); if (taken != null && taken.issuers) { throw refusal(); } }
+    public void requireIssuers(UUID token) {
+        Taken taken = tokens.get(token);
+        if (taken != null && taken.issuers) {
+            throw refusal();
+        }
+    }
 
-/** The objects that must not be used. The log cannot tell their copies, so the token has to refuse those. */
+    /** The objects that must not be used. The log cannot tell their copies, so the token has to refuse those. */
     public Set<UUID> stoppedKeys(UUID token) {
         Taken taken = tokens.get(token);
         return taken == null ? Set.of() : Collections.unmodifiableSet(taken.keys);
@@ -135,7 +143,9 @@ public void requireIssuers(UUID token) { Taken taken = tokens.get(token); if (ta
 
     /** Fails unless these records of one call may be written. */
     void admit(List<AuditEvent> events) {
-        if (!isNone() && events.stream().noneMatch(event -> event.is(AuditAction.RESUME)) && !events.stream().allMatch(this::admits)) {
+        if (!isNone()
+                && events.stream().noneMatch(event -> event.is(AuditAction.RESUME))
+                && !events.stream().allMatch(this::admits)) {
             throw refusal();
         }
     }
@@ -145,20 +155,26 @@ public void requireIssuers(UUID token) { Taken taken = tokens.get(token); if (ta
             // Pruning would remove the records by which the histories are compared.
             case NONE -> !event.is(AuditAction.LOG_SEGMENT) && !event.is(AuditAction.LOG_PRUNE);
             case USE, COUNT -> event.is(AuditAction.ENTRY_STATE) || admitsUse(event);
-            case VOTE -> !event.is(AuditAction.APPROVAL_REQUEST) || event.text("operation").equals(Optional.of("people"));
+            case VOTE ->
+                !event.is(AuditAction.APPROVAL_REQUEST)
+                        || event.text("operation").equals(Optional.of("people"));
             case APPROVED_USE -> false;
             case STOP -> true;
-            case CHANGE -> event.is(AuditAction.PEOPLE_CHANGE) && event.text("change").orElse("").startsWith("remove ");
+            case CHANGE ->
+                event.is(AuditAction.PEOPLE_CHANGE)
+                        && event.text("change").orElse("").startsWith("remove ");
         };
     }
 
     private boolean admitsUse(AuditEvent event) {
         Taken taken = tokens.get(event.token());
         Actor caller = event.caller();
-        return !stopsAll && (taken == null || !(taken.everything
-                || taken.keys.contains(event.object())
-                || (caller != null && taken.logins.contains(caller.login()))
-                || (taken.counts && isCounted(event))
-                || (taken.issuers && event.is(AuditAction.JWT_CHECK))));
+        return !stopsAll
+                && (taken == null
+                        || !(taken.everything
+                                || taken.keys.contains(event.object())
+                                || (caller != null && taken.logins.contains(caller.login()))
+                                || (taken.counts && isCounted(event))
+                                || (taken.issuers && event.is(AuditAction.JWT_CHECK))));
     }
 }

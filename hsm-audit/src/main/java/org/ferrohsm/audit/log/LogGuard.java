@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Stops a process whose log has gone back, or is contradicted by an anchor, and reports why. */
 final class LogGuard {
-    
 
     private final TokenStore store;
     private final LongestHead longest;
@@ -46,8 +45,10 @@ final class LogGuard {
     void requireExtended(StoreReader tx, AuditHead head) {
         AuditHead lost = longest.accept(tx, head);
         if (lost != null) {
-            throw refuseStore(LogHistory.wentBack(lost.count()) + ", or the log is damaged. If this lasts, follow docs/runbooks/history.md"); } }
-
+            throw refuseStore(LogHistory.wentBack(lost.count())
+                    + ", or the log is damaged. If this lasts, follow docs/runbooks/history.md");
+        }
+    }
 
     /** Its cause tells callers that the whole store has failed, so that they do not skip one token or object as damaged. */
     HsmException refuseStore(String reason) {
@@ -67,14 +68,24 @@ final class LogGuard {
     }
 
     void impose(Hold next) {
- boolean wasHeld = !hold.isNone(); hold = next;
- if (!next.isNone()) { report(next.summary() + ". " + Hold.WAY_OUT); } else if (wasHeld) { report("the store's other history is settled, and nothing waits for it any more"); }
-}
+        boolean wasHeld = !hold.isNone();
+        hold = next;
+        if (!next.isNone()) {
+            report(next.summary() + ". " + Hold.WAY_OUT);
+        } else if (wasHeld) {
+            report("the store's other history is settled, and nothing waits for it any more");
+        }
+    }
 
-/** Stops all keys for the moment that it takes to find out what was lost. */
-void pause(String reason) { hold = Hold.ofAll(reason); report(reason + ". No key works until it is known what was lost"); }
+    /** Stops all keys for the moment that it takes to find out what was lost. */
+    void pause(String reason) {
+        hold = Hold.ofAll(reason);
+        report(reason + ". No key works until it is known what was lost");
+    }
 
-Hold hold() { return hold; }
+    Hold hold() {
+        return hold;
+    }
 
     /**
      * Runs {@code check} if, since it last passed, this process has seen new records and the store has changed. Only then can something that

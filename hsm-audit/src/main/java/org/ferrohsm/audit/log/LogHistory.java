@@ -3,15 +3,13 @@
 package org.ferrohsm.audit.log;
 
 import java.time.Instant;
-import java.util.Map;
-
-import org.ferrohsm.audit.record.AuditEvent;
-
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.audit.tlog.Frontier;
 import org.ferrohsm.core.fault.HsmException;
@@ -28,7 +26,10 @@ public final class LogHistory {
         /** The records that would tell are not as they were written. */
         DAMAGED;
 
-public boolean mayDiffer() { return this == NO || this == DAMAGED; } }
+        public boolean mayDiffer() {
+            return this == NO || this == DAMAGED;
+        }
+    }
 
     /**
      * Records that this process has seen, and that the store no longer has.
@@ -45,15 +46,17 @@ public boolean mayDiffer() { return this == NO || this == DAMAGED; } }
          * Returns whether these checkpoints of an anchor belong to a history that has been settled. If not, it imposes a hold.
          *
          * @param checkpoints each with the time of its signature, or {@link Instant#MAX}
- * @param canBeVerified false if the store is older than the keys that have signed them
+         * @param canBeVerified false if the store is older than the keys that have signed them
          */
         boolean explains(Map<LogPoint, Instant> checkpoints, String sentence, boolean canBeVerified);
 
         /** An anchor is about to get a checkpoint of so many records. */
         default void beforeAnchoring(long size) {}
 
-/** The records LOG_FORK that a segment after {@code size} records has to repeat, because they excuse later checkpoints. */
-default List<AuditEvent> forksBeyond(StoreReader tx, long size) { return List.of(); }
+        /** The records LOG_FORK that a segment after {@code size} records has to repeat, because they excuse later checkpoints. */
+        default List<AuditEvent> forksBeyond(StoreReader tx, long size) {
+            return List.of();
+        }
     }
 
     private final AnchoredTree tree;
@@ -107,11 +110,14 @@ default List<AuditEvent> forksBeyond(StoreReader tx, long size) { return List.of
     }
 
     /** Whether a checkpoint is of this log's records. */
-public boolean hasRoot(LogPoint checkpoint) {
- return LogRoots.read(tree.store(), log, tree.settings()).at(checkpoint.count()).filter(root -> Arrays.equals(root, checkpoint.bytes())).isPresent();
-}
+    public boolean hasRoot(LogPoint checkpoint) {
+        return LogRoots.read(tree.store(), log, tree.settings())
+                .at(checkpoint.count())
+                .filter(root -> Arrays.equals(root, checkpoint.bytes()))
+                .isPresent();
+    }
 
-/** Shows the records after {@code point}, and returns whether they were all, and authentic. */
+    /** Shows the records after {@code point}, and returns whether they were all, and authentic. */
     public boolean readAfter(StoreReader tx, LogPoint point, Consumer<AuditRecord> reader) {
         LogPoint head = head(tx);
         return (point.equals(head) || Segments.record(tx, point.count()).isPresent())
@@ -135,8 +141,9 @@ public boolean hasRoot(LogPoint checkpoint) {
         return tree.store().read(log::lostHead).flatMap(any -> tree.store().write(log::goBack));
     }
 
-/** The sentence for a {@link Loss}. */
-public static String wentBack(long seen) {
- return "the audit log no longer continues the " + seen + " records that a process has seen: an older copy of the store has been put back";
-}
+    /** The sentence for a {@link Loss}. */
+    public static String wentBack(long seen) {
+        return "the audit log no longer continues the " + seen
+                + " records that a process has seen: an older copy of the store has been put back";
+    }
 }

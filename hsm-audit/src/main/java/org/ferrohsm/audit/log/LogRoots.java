@@ -2,11 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.audit.log;
 
-import org.ferrohsm.audit.record.AuditRecord;
-
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.audit.tlog.Frontier;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.store.api.AuditRow;
@@ -65,8 +64,12 @@ record LogRoots(TokenStore store, long size, long first, Frontier saved, Optiona
         }
     }
 
-/** A record; empty if it is archived or damaged. */
-Optional<AuditRecord> record(long seq) {
- try { return whole.flatMap(tree -> StoredTree.record(store, seq, tree)); } catch (HsmException | IllegalArgumentException e) { return Optional.empty(); }
-}
+    /** A record; empty if it is archived or damaged. */
+    Optional<AuditRecord> record(long seq) {
+        try {
+            return whole.flatMap(tree -> StoredTree.record(store, seq, tree));
+        } catch (HsmException | IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
 }

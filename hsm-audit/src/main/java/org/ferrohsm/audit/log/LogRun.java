@@ -46,9 +46,11 @@ final class LogRun {
     }
 
     /** To be called when the store has lost records, among which this run's start may be. */
-void doubtStart() { startConfirmed = false; }
+    void doubtStart() {
+        startConfirmed = false;
+    }
 
-/** Adds LOG_START and CLOCK_SET where they are due, and returns the chain's new end. */
+    /** Adds LOG_START and CLOCK_SET where they are due, and returns the chain's new end. */
     ChainState addOwnRecords(StoreReader tx, ChainState end, BiFunction<ChainState, AuditEvent, ChainState> add) {
         ChainState state = end;
         if (!startIsWritten(tx, state)) {

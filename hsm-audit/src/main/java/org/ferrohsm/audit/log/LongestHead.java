@@ -2,12 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.audit.log;
 
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BiConsumer;
-
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditRecord;
@@ -41,10 +40,10 @@ public final class LongestHead {
 
     final RecentRecords recent = new RecentRecords();
 
-private final AtomicReference<@Nullable AuditHead> longest = new AtomicReference<>();
+    private final AtomicReference<@Nullable AuditHead> longest = new AtomicReference<>();
 
-/** For each time that this process has accepted an earlier state, how many records were left. */
-private final List<Long> rewinds = new CopyOnWriteArrayList<>();
+    /** For each time that this process has accepted an earlier state, how many records were left. */
+    private final List<Long> rewinds = new CopyOnWriteArrayList<>();
 
     // Not static: a thread may be in a transaction of one store and read another.
     @SuppressWarnings("ThreadLocalUsage")
@@ -70,33 +69,40 @@ private final List<Long> rewinds = new CopyOnWriteArrayList<>();
     }
 
     /** How often this process has accepted an earlier state of the store. */
-public int rewinds() { return rewinds.size(); }
-
-/** Whether a record has been lost that was written after so many {@link #rewinds}. */
-boolean hasLost(long seq, int after) {
-    for (int i = after; i < rewinds.size(); i++) {
-        if (rewinds.get(i) <= seq) { return true; }
+    public int rewinds() {
+        return rewinds.size();
     }
-    return false;
-}
 
-/** Goes on from an earlier head, of which {@code shared} records were known. The caller holds the store's lock. */
-void goBack(AuditHead head, long shared) {
-    rewinds.add(shared);
-    written = null;
-    longest.set(head);
-}
+    /** Whether a record has been lost that was written after so many {@link #rewinds}. */
+    boolean hasLost(long seq, int after) {
+        for (int i = after; i < rewinds.size(); i++) {
+            if (rewinds.get(i) <= seq) {
+                return true;
+            }
+        }
+        return false;
+    }
 
-/** Whether two stored records agree that the log had another state at this point. One alone could be damaged. */
-static boolean hasAnother(StoreReader tx, LogPoint point) {
-    List<AuditRow> rows = tx.audit(Math.max(0, point.count() - 1), 2);
-    return rows.size() == 2 && rows.get(1).seq() == point.count() && AuditRecord.of(rows.get(1))
-        .map(AuditRecord::previous)
-        .filter(leaf -> !Arrays.equals(leaf, point.bytes()) && Arrays.equals(leaf, TreeHash.leaf(rows.get(0).record())))
-        .isPresent();
-}
+    /** Goes on from an earlier head, of which {@code shared} records were known. The caller holds the store's lock. */
+    void goBack(AuditHead head, long shared) {
+        rewinds.add(shared);
+        written = null;
+        longest.set(head);
+    }
 
-/** How many records it has; 0 before the first. */
+    /** Whether two stored records agree that the log had another state at this point. One alone could be damaged. */
+    static boolean hasAnother(StoreReader tx, LogPoint point) {
+        List<AuditRow> rows = tx.audit(Math.max(0, point.count() - 1), 2);
+        return rows.size() == 2
+                && rows.get(1).seq() == point.count()
+                && AuditRecord.of(rows.get(1))
+                        .map(AuditRecord::previous)
+                        .filter(leaf -> !Arrays.equals(leaf, point.bytes())
+                                && Arrays.equals(leaf, TreeHash.leaf(rows.get(0).record())))
+                        .isPresent();
+    }
+
+    /** How many records it has; 0 before the first. */
     long size() {
         AuditHead known = longest.get();
         return known == null ? 0 : known.count();
@@ -163,14 +169,17 @@ static boolean hasAnother(StoreReader tx, LogPoint point) {
     }
 
     private boolean continues(StoreReader tx, AuditHead old, AuditHead head) {
- return old.log().equals(head.log()) && (isSame(old, head) || continues(tx, LogPoint.of(old), LogPoint.of(head), recent::add));
-}
+        return old.log().equals(head.log())
+                && (isSame(old, head) || continues(tx, LogPoint.of(old), LogPoint.of(head), recent::add));
+    }
 
-/**
+    /**
      * Follows the chain from {@code old} to {@code head}. One record would prove nothing, because it could come from the other branch. If the
      * first ones are gone, the rest must record that they were archived.
      */
-    static boolean continues(StoreReader tx, LogPoint old, LogPoint head, BiConsumer<AuditRecord, byte[]> reader) { long next = old.count(); byte[] last = old.bytes();
+    static boolean continues(StoreReader tx, LogPoint old, LogPoint head, BiConsumer<AuditRecord, byte[]> reader) {
+        long next = old.count();
+        byte[] last = old.bytes();
         long archivedBefore = 0;
         while (next < head.count()) {
             List<AuditRow> page = tx.audit(next, (int) Math.min(PAGE, head.count() - next));
@@ -192,7 +201,8 @@ static boolean hasAnother(StoreReader tx, LogPoint point) {
                     archivedBefore = 0;
                 }
                 next = record.seq() + 1;
-                last = TreeHash.leaf(row.record()); reader.accept(record, last);
+                last = TreeHash.leaf(row.record());
+                reader.accept(record, last);
             }
         }
         return archivedBefore == 0 && Arrays.equals(last, head.bytes());

@@ -18,7 +18,8 @@ final class NewWork {
                     AuditAction.CHECKPOINT_KEY,
                     AuditAction.TALLY,
                     AuditAction.ENTRY_STATE,
-                    AuditAction.LOG_FORK, AuditAction.ANCHOR_BACK)
+                    AuditAction.LOG_FORK,
+                    AuditAction.ANCHOR_BACK)
             .map(AuditAction::name)
             .collect(Collectors.toUnmodifiableSet());
 

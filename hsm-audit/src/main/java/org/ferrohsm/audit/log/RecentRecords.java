@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.stream.Collectors;
 import org.ferrohsm.audit.record.AuditRecord;
-import org.ferrohsm.audit.tlog.TreeHash;
 import org.ferrohsm.audit.record.Impact;
+import org.ferrohsm.audit.tlog.TreeHash;
 import org.ferrohsm.store.api.StoreReader;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +27,9 @@ final class RecentRecords {
     private final AtomicReferenceArray<@Nullable Seen> seen = new AtomicReferenceArray<>(KEPT);
 
     void add(AuditRecord record, byte[] leaf) {
-        seen.set(Math.floorMod(record.seq(), KEPT), new Seen(leaf, record.previous(), Impact.of(record.event()).isChange()));
+        seen.set(
+                Math.floorMod(record.seq(), KEPT),
+                new Seen(leaf, record.previous(), Impact.of(record.event()).isChange()));
     }
 
     /** Goes back from {@code lost} to a record that {@code tx} has, or that this process does not know. */

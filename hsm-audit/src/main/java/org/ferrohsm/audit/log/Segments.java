@@ -51,7 +51,8 @@ public final class Segments {
     /** The number of the first row from {@code seq} on, if that starts a segment. */
     private static Optional<Long> startFrom(StoreReader tx, long seq) {
         return tx.audit(seq, 1).stream()
-                .filter(row -> row.seq() > 0 && AuditRecord.of(row).flatMap(Segments::treeBefore).isPresent())
+                .filter(row -> row.seq() > 0
+                        && AuditRecord.of(row).flatMap(Segments::treeBefore).isPresent())
                 .map(AuditRow::seq)
                 .findFirst();
     }

@@ -2,14 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.audit.log;
 
-import java.util.stream.Stream;
-import org.ferrohsm.audit.record.AuditRecord;
-
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.audit.tlog.Checkpoint;
 import org.ferrohsm.audit.tlog.Frontier;
 import org.ferrohsm.audit.tlog.InclusionProof;
@@ -69,26 +68,30 @@ final class StoredTree {
     }
 
     /** A record of {@code whole}; empty if the stored records are not those of that tree. */
-static Optional<AuditRecord> record(TokenStore store, long seq, Frontier whole) {
- return Stream.of(true, false).map(useSaved -> new StoredTree(store, useSaved)).flatMap(tree -> {
-   byte[] record = tree.record(seq);
-   byte[] root = TreeProof.root(TreeHash.leaf(record), seq, whole.size(), tree.siblings(seq, whole.size()));
-   return Arrays.equals(root, whole.root()) ? Stream.of(AuditRecord.parse(record)) : Stream.empty();
- }).findFirst();
-}
+    static Optional<AuditRecord> record(TokenStore store, long seq, Frontier whole) {
+        return Stream.of(true, false)
+                .map(useSaved -> new StoredTree(store, useSaved))
+                .flatMap(tree -> {
+                    byte[] record = tree.record(seq);
+                    byte[] root =
+                            TreeProof.root(TreeHash.leaf(record), seq, whole.size(), tree.siblings(seq, whole.size()));
+                    return Arrays.equals(root, whole.root()) ? Stream.of(AuditRecord.parse(record)) : Stream.empty();
+                })
+                .findFirst();
+    }
 
-/** The tree of the first {@code size} records, unchecked. */
-static Frontier frontier(TokenStore store, long size) {
- StoredTree stored = new StoredTree(store, true);
- Frontier tree = new Frontier();
- while (tree.size() < size) {
-   long width = Long.highestOneBit(size - tree.size());
-   tree.addSubtree(stored.hash(new Range(tree.size(), tree.size() + width)), width);
- }
- return tree;
-}
+    /** The tree of the first {@code size} records, unchecked. */
+    static Frontier frontier(TokenStore store, long size) {
+        StoredTree stored = new StoredTree(store, true);
+        Frontier tree = new Frontier();
+        while (tree.size() < size) {
+            long width = Long.highestOneBit(size - tree.size());
+            tree.addSubtree(stored.hash(new Range(tree.size(), tree.size() + width)), width);
+        }
+        return tree;
+    }
 
-private Optional<byte[]> rootAt(long size, Frontier whole) {
+    private Optional<byte[]> rootAt(long size, Frontier whole) {
         long seq = size - 1;
         byte[] leaf = TreeHash.leaf(record(seq));
         List<byte[]> hashes = siblings(seq, whole.size());

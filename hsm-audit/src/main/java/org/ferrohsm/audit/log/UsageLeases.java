@@ -74,9 +74,10 @@ public final class UsageLeases {
     /** The same for a key with a label or tags, which are asked for only if a record is written. */
     public Lease acquire(LeaseKey key, Supplier<KeyDetails> details) {
         if (!log.hold().isNone()) {
-// The lease may be older than the hold.
-log.hold().admit(List.of(CountedLease.opening(key, KeyDetails.NONE, terms))); }
-if (eachUse || terms.recordsEachUse() || TracedCall.current().isPresent()) {
+            // The lease may be older than the hold.
+            log.hold().admit(List.of(CountedLease.opening(key, KeyDetails.NONE, terms)));
+        }
+        if (eachUse || terms.recordsEachUse() || TracedCall.current().isPresent()) {
             return new RecordedUse(log, key, details.get());
         }
         CountedLease lease = open.get(key);
@@ -105,9 +106,11 @@ if (eachUse || terms.recordsEachUse() || TracedCall.current().isPresent()) {
         renew(key, details, true);
     }
 
-    LongestHead longestHead() { return log.longest; }
+    LongestHead longestHead() {
+        return log.longest;
+    }
 
-long today() {
+    long today() {
         return Tally.day(log.clock().millis());
     }
 

@@ -26,20 +26,24 @@ public enum Impact {
     CHANGE;
 
     private static final Map<String, Impact> OF_ACTION = Stream.of(
-            row(NONE, "LOG_CREATE LOG_START LOG_SEGMENT LOG_PRUNE LOG_FORK TOKEN_STATE CLOCK_SET SELF_TEST TALLY"),
-            row(NONE, "CHECKPOINT CHECKPOINT_KEY ANCHOR_AWAY ANCHOR_BACK BACKUP BACKUP_PLACE EVIDENCE UNSEAL"),
-            row(NONE, "LOGIN LOGOUT KEY_USE_CLOSE MODULE_DECISION CLIENT_CALL CLIENT_TRACE COSIGNER_FAULT"),
-            row(USE, "KEY_USE_OPEN SIGN VERIFY ENCRYPT DECRYPT DIGEST_KEY KEY_WRAP KEY_READ KEY_FETCH KEY_RELEASE"),
-            row(USE, "COSIGN JWT_CHECK RESULT_READ"),
-            row(COUNT, "ENTRY_STATE"),
-            row(VOTE, "APPROVAL_REQUEST APPROVAL_APPROVE APPROVAL_DENY APPROVAL_REVOKE APPROVAL_EXPIRE"),
-            row(VOTE, "APPROVAL_SUPERSEDE APPROVAL_USE SIGN_IN SIGN_OUT"))
+                    row(
+                            NONE,
+                            "LOG_CREATE LOG_START LOG_SEGMENT LOG_PRUNE LOG_FORK TOKEN_STATE CLOCK_SET SELF_TEST TALLY"),
+                    row(NONE, "CHECKPOINT CHECKPOINT_KEY ANCHOR_AWAY ANCHOR_BACK BACKUP BACKUP_PLACE EVIDENCE UNSEAL"),
+                    row(NONE, "LOGIN LOGOUT KEY_USE_CLOSE MODULE_DECISION CLIENT_CALL CLIENT_TRACE COSIGNER_FAULT"),
+                    row(
+                            USE,
+                            "KEY_USE_OPEN SIGN VERIFY ENCRYPT DECRYPT DIGEST_KEY KEY_WRAP KEY_READ KEY_FETCH KEY_RELEASE"),
+                    row(USE, "COSIGN JWT_CHECK RESULT_READ"),
+                    row(COUNT, "ENTRY_STATE"),
+                    row(VOTE, "APPROVAL_REQUEST APPROVAL_APPROVE APPROVAL_DENY APPROVAL_REVOKE APPROVAL_EXPIRE"),
+                    row(VOTE, "APPROVAL_SUPERSEDE APPROVAL_USE SIGN_IN SIGN_OUT"))
             .flatMap(row -> row)
             .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
     /** These change the store only if their object is stored, and their record then has a state root. */
     private static final Set<String> OF_OBJECT = names(
-            "OBJECT_CREATE OBJECT_COPY OBJECT_DESTROY KEY_GENERATE KEY_DERIVE KEY_UNWRAP KEY_ENCAPSULATE KEY_DECAPSULATE")
+                    "OBJECT_CREATE OBJECT_COPY OBJECT_DESTROY KEY_GENERATE KEY_DERIVE KEY_UNWRAP KEY_ENCAPSULATE KEY_DECAPSULATE")
             .collect(Collectors.toUnmodifiableSet());
 
     private static Stream<Map.Entry<String, Impact>> row(Impact impact, String actions) {
@@ -47,7 +51,8 @@ public enum Impact {
     }
 
     private static Stream<String> names(String actions) {
-        return Stream.of(actions.split(" ", -1)).map(name -> AuditAction.valueOf(name).name());
+        return Stream.of(actions.split(" ", -1))
+                .map(name -> AuditAction.valueOf(name).name());
     }
 
     public static Impact of(AuditEvent event) {

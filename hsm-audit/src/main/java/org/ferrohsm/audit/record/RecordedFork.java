@@ -53,8 +53,10 @@ public record RecordedFork(long seq, Instant recorded, boolean isRepeated, LogFo
 
     /** For people. */
     public String sentence() {
-        return "Record " + seq + (isRepeated ? " repeats" : " says") + " that the store went on without another history at "
-                + recorded.truncatedTo(ChronoUnit.SECONDS) + ": " + fork.outcome().reason() + ". That history of log "
+        return "Record " + seq + (isRepeated ? " repeats" : " says")
+                + " that the store went on without another history at "
+                + recorded.truncatedTo(ChronoUnit.SECONDS) + ": "
+                + fork.outcome().reason() + ". That history of log "
                 + fork.log() + " has " + fork.end() + " records, and "
                 + (fork.from() == 0 ? "it is not known how many of them" : "those from number " + fork.from() + " on")
                 + " are missing here.";

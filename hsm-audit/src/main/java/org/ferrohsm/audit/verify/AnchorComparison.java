@@ -169,7 +169,8 @@ public final class AnchorComparison {
         } catch (NoteException e) {
             forged.add(claimed);
             forged.subSet(forged.first(), false, forged.last(), false).clear();
-            lastForged = note.claimedTime(List.of()).filter(lastForged::isBefore).orElse(lastForged);
+            lastForged =
+                    note.claimedTime(List.of()).filter(lastForged::isBefore).orElse(lastForged);
             throw e;
         }
     }
@@ -228,7 +229,8 @@ public final class AnchorComparison {
     String whyForged(List<RecordedFork> forks) {
         boolean areExcused = !forged.isEmpty()
                 && forks.stream()
-                        .anyMatch(fork -> forged.stream().allMatch(each -> fork.excuses(each, Optional.of(lastForged))));
+                        .anyMatch(
+                                fork -> forged.stream().allMatch(each -> fork.excuses(each, Optional.of(lastForged))));
         return areExcused ? null : whyForged;
     }
 }

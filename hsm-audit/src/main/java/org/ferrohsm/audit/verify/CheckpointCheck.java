@@ -237,7 +237,10 @@ final class CheckpointCheck {
         }
 
         private void failOrder(Arrival arrival) {
-            fail(Damage.CHECKPOINT_INVALID, arrival.size(), "a checkpoint in " + name + " is smaller than the one before it");
+            fail(
+                    Damage.CHECKPOINT_INVALID,
+                    arrival.size(),
+                    "a checkpoint in " + name + " is smaller than the one before it");
         }
 
         private void judge(Suspect suspect) {

@@ -63,7 +63,8 @@ public record VerifyReport(
      * @param ignored how many entries were incomplete, belonged to other logs, or were not signed by the log's keys
      * @param excused how many are of another history that the log has on record
      */
-    public record Comparison(String name, boolean agrees, long matched, long covered, long archived, long ignored, long excused) {}
+    public record Comparison(
+            String name, boolean agrees, long matched, long covered, long archived, long ignored, long excused) {}
 
     /** The clock of {@code node} was set back by at least {@code millis} before record {@code seq}. */
     public record ClockStep(long seq, String node, long millis) {}

@@ -52,7 +52,9 @@ final class AnchorFiles {
         List<SignedNote> found = List.of();
         long size = file.size();
         long start = size;
-        for (int window = FIRST_WINDOW; !Arrivals.reach(found, origin, compared) && start > 0 && window <= LAST_WINDOW; window *= 8) {
+        for (int window = FIRST_WINDOW;
+                !Arrivals.reach(found, origin, compared) && start > 0 && window <= LAST_WINDOW;
+                window *= 8) {
             start = Math.max(0, size - window);
             // Starts with text, so that no bytes from the middle of the file are taken for a byte-order mark.
             InputStream tail = new SequenceInputStream(

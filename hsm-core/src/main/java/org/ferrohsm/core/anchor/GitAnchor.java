@@ -83,9 +83,12 @@ final class GitAnchor implements Anchor {
                 server.fetch(origin);
                 last = server.notes(fileOf(origin), origin);
             }
-            // The working tree is not what the server has. It counts only before the first push, when nothing can be lost.
+            // The working tree is not what the server has. It counts only before the first push, when nothing can be
+            // lost.
             return Optional.of(
-                    last.isEmpty() && server.isNew() ? recent(origin) : withEarlier(last, "FETCH_HEAD", origin, compared));
+                    last.isEmpty() && server.isNew()
+                            ? recent(origin)
+                            : withEarlier(last, "FETCH_HEAD", origin, compared));
         } catch (IOException e) {
             throw AnchorFiles.cannotWrite(repository, e);
         }

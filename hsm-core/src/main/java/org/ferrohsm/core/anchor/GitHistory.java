@@ -68,10 +68,22 @@ final class GitHistory {
     static List<SignedNote> lastNotes(Git git, String tip, int commits, String origin)
             throws IOException, InterruptedException, AnchorException {
         List<String> versions = git
-                .lines("log", "-" + commits, "--reverse", "--format=", "--raw", "--root", "--no-abbrev", "--no-renames", "--ignore-missing", tip, "--")
+                .lines(
+                        "log",
+                        "-" + commits,
+                        "--reverse",
+                        "--format=",
+                        "--raw",
+                        "--root",
+                        "--no-abbrev",
+                        "--no-renames",
+                        "--ignore-missing",
+                        tip,
+                        "--")
                 .stream()
                 .map(CHANGE::matcher)
-                .filter(change -> change.matches() && !change.group(1).matches("0+") && origin.endsWith(change.group(2)))
+                .filter(change ->
+                        change.matches() && !change.group(1).matches("0+") && origin.endsWith(change.group(2)))
                 .map(change -> change.group(1) + " " + origin + "\n")
                 .toList();
         Path list = PrivateFiles.createTempFile("ferrohsm-git");

@@ -116,7 +116,8 @@ final class ObjectStoreAnchor implements Anchor {
         if (stored.status() != 403) {
             requireLocked(object, stored);
         }
-        return isWritten || (stored.status() == 200 && Arrays.equals(content(object).body(), note));
+        return isWritten
+                || (stored.status() == 200 && Arrays.equals(content(object).body(), note));
     }
 
     /** Empty for a key that may not list or read the bucket. */
@@ -150,7 +151,9 @@ final class ObjectStoreAnchor implements Anchor {
             if (answer.status() != 200 || !body.contains("<ListBucketResult")) {
                 return Optional.empty();
             }
-            List<Listed> more = Stream.of(body.split("<Contents>", -1)).flatMap(ObjectStoreAnchor::parse).toList();
+            List<Listed> more = Stream.of(body.split("<Contents>", -1))
+                    .flatMap(ObjectStoreAnchor::parse)
+                    .toList();
             listed.addAll(more);
             if (more.isEmpty() || !body.contains("<IsTruncated>true<")) {
                 break;
@@ -174,7 +177,8 @@ final class ObjectStoreAnchor implements Anchor {
         List<Listed> newest = Arrivals.choose(
                 listed.stream().sorted(Comparator.comparing(Listed::modified)).toList(), Listed::size, compared);
         return IntStream.range(0, listed.size())
-                .filter(i -> i < READ_AT_EACH_END || i >= listed.size() - READ_AT_EACH_END || newest.contains(listed.get(i)))
+                .filter(i ->
+                        i < READ_AT_EACH_END || i >= listed.size() - READ_AT_EACH_END || newest.contains(listed.get(i)))
                 .mapToObj(listed::get)
                 .toList();
     }

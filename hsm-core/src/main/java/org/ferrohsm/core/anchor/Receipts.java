@@ -19,7 +19,8 @@ import org.ferrohsm.platform.Durable;
 /** What an anchor gives in return for a checkpoint, in a folder of its own, a file for each. */
 public final class Receipts {
     private static final String LATEST = "latest";
-    private static final Pattern NAME = Pattern.compile("(?:tsa|witness)-[0-9a-f]+." + CheckpointNames.PATTERN + "\\.(?:checkpoint|tsr)");
+    private static final Pattern NAME =
+            Pattern.compile("(?:tsa|witness)-[0-9a-f]+." + CheckpointNames.PATTERN + "\\.(?:checkpoint|tsr)");
 
     private final Path folder;
 
@@ -50,7 +51,8 @@ public final class Receipts {
         String name = CheckpointNames.usual(checkpoint.size());
         Path usual = folder.resolve(name + ".checkpoint");
         try {
-            if (Files.exists(usual) && CheckpointNames.isTaken(checkpoint, AnchorFiles.recent(usual, checkpoint.origin()))) {
+            if (Files.exists(usual)
+                    && CheckpointNames.isTaken(checkpoint, AnchorFiles.recent(usual, checkpoint.origin()))) {
                 name = CheckpointNames.second(checkpoint);
             }
         } catch (IOException e) {

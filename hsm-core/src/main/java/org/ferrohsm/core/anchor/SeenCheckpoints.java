@@ -191,7 +191,8 @@ public final class SeenCheckpoints {
 
         @Override
         public void found(SignedNote note, Checkpoint checkpoint) {
-            Found found = new Found(note, checkpoint.size(), note.claimedTime(List.of()).orElse(Instant.EPOCH), count++);
+            Found found = new Found(
+                    note, checkpoint.size(), note.claimedTime(List.of()).orElse(Instant.EPOCH), count++);
             newest.add(found);
             if (newest.size() > CANDIDATES) {
                 newest.remove();
@@ -240,7 +241,9 @@ public final class SeenCheckpoints {
         }
 
         boolean lacks(Seen seen) {
-            boolean replaces = isAlone() && seen.file.toString().endsWith(ALONE) && (size > seen.checkpoint.size() || isExcusable(seen));
+            boolean replaces = isAlone()
+                    && seen.file.toString().endsWith(ALONE)
+                    && (size > seen.checkpoint.size() || isExcusable(seen));
             boolean isInClosedPart = seen.checkpoint.size() < begins
                     && readings.stream().anyMatch(other -> other.stillThere.contains(seen.file));
             return !stillThere.contains(seen.file) && !replaces && !isInClosedPart && !isArchived(seen);
@@ -272,7 +275,9 @@ public final class SeenCheckpoints {
                 return;
             }
             Optional<Seen> larger = own.filter(seen -> seen.checkpoint.size() >= best.size);
-            if (larger.filter(seen -> !isExcusable(seen) || seen.checkpoint.text().equals(best.note.text())).isPresent()) {
+            if (larger.filter(
+                            seen -> !isExcusable(seen) || seen.checkpoint.text().equals(best.note.text()))
+                    .isPresent()) {
                 return;
             }
             Path file = folderOf(origin).resolve(id + (isAlone() ? ALONE : AMONG_OTHERS));
@@ -281,7 +286,8 @@ public final class SeenCheckpoints {
                 if (larger.isPresent() || own.filter(this::isArchived).isPresent()) {
                     Files.copy(
                             own.get().file,
-                            file.resolveSibling(id + "-" + own.get().checkpoint.size() + (larger.isPresent() ? EXCUSED : ARCHIVED)),
+                            file.resolveSibling(
+                                    id + "-" + own.get().checkpoint.size() + (larger.isPresent() ? EXCUSED : ARCHIVED)),
                             StandardCopyOption.REPLACE_EXISTING);
                 }
                 Durable.replace(file, best.note.format().getBytes(UTF_8));

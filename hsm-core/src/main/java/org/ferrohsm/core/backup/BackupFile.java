@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup;
 
-import java.io.InputStream;
-
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.BufferedInputStream;
@@ -11,6 +9,7 @@ import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -146,11 +145,12 @@ public final class BackupFile implements AutoCloseable {
     }
 
     /** Reads only the sealed root key at the beginning of a backup. */
-public static RootEntry rootEntry(InputStream in, String name) throws IOException {
- return RootEntry.parse(Header.read(new DataInputStream(in), new BackupSource(Path.of(""), name, false)).root, name);
-}
+    public static RootEntry rootEntry(InputStream in, String name) throws IOException {
+        return RootEntry.parse(
+                Header.read(new DataInputStream(in), new BackupSource(Path.of(""), name, false)).root, name);
+    }
 
-private static SecretBytes key(RootKey root, UUID id) {
+    private static SecretBytes key(RootKey root, UUID id) {
         return Hkdf.key(
                 root.key(RootLabel.BACKUP), Binding.of("ferrohsm backup file").with(id));
     }

@@ -21,7 +21,8 @@ import org.ferrohsm.audit.log.LogPoint;
 public record ChainEnd(String chain, long number, LogPoint point, boolean isOwn) {
     /** The furthest end of each chain, in the order of their names. */
     public static NavigableMap<String, ChainEnd> byChain(Stream<ChainEnd> ends) {
-        return ends.collect(Collectors.toMap(ChainEnd::chain, end -> end, (one, other) -> one.number >= other.number ? one : other, TreeMap::new));
+        return ends.collect(Collectors.toMap(
+                ChainEnd::chain, end -> end, (one, other) -> one.number >= other.number ? one : other, TreeMap::new));
     }
 
     public void write(DataOutput out) throws IOException {

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInput;
@@ -17,7 +19,6 @@ import java.util.Optional;
 import org.ferrohsm.audit.log.LogPoint;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.crypto.primitive.Binding;
-import static java.nio.charset.StandardCharsets.US_ASCII;
 
 /**
  * The file beside a full backup that says what its chain continues (docs/spec/backup.md). The store's first root key authenticates it,
@@ -28,7 +29,14 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
  * @param root SHA-256 of the backup's entry {@code root}
  * @param earlier the chains that came before it
  */
-public record Lineage(String chain, String node, long millis, LogPoint head, byte[] root, Optional<RestoredFrom> origin, List<ChainEnd> earlier) {
+public record Lineage(
+        String chain,
+        String node,
+        long millis,
+        LogPoint head,
+        byte[] root,
+        Optional<RestoredFrom> origin,
+        List<ChainEnd> earlier) {
     public static final String FILE = "lineage";
     public static final int MAX_BYTES = 1 << 20;
 
@@ -60,7 +68,8 @@ public record Lineage(String chain, String node, long millis, LogPoint head, byt
     public static Optional<Lineage> open(byte[] file, RootKey first) {
         int end = Math.max(0, file.length - HASH);
         return MessageDigest.isEqual(mac(first, Arrays.copyOf(file, end)), Arrays.copyOfRange(file, end, file.length))
-            ? claimedBy(file) : Optional.empty();
+                ? claimedBy(file)
+                : Optional.empty();
     }
 
     /** What a file says, which is not authentic; empty if it is malformed. */
@@ -69,7 +78,14 @@ public record Lineage(String chain, String node, long millis, LogPoint head, byt
             if (!Arrays.equals(in.readNBytes(TITLE.length), TITLE)) {
                 return Optional.empty();
             }
-            Lineage lineage = new Lineage(in.readUTF(), in.readUTF(), in.readLong(), LogPoint.read(in), in.readNBytes(HASH), RestoredFrom.read(in), ends(in));
+            Lineage lineage = new Lineage(
+                    in.readUTF(),
+                    in.readUTF(),
+                    in.readLong(),
+                    LogPoint.read(in),
+                    in.readNBytes(HASH),
+                    RestoredFrom.read(in),
+                    ends(in));
             return in.available() == HASH ? Optional.of(lineage) : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();

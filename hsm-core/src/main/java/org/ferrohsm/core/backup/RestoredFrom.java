@@ -22,10 +22,18 @@ public record RestoredFrom(UUID log, LogPoint point, long millis) {
     public static Optional<RestoredFrom> of(AuditRecord record) {
         AuditEvent event = record.event();
         try {
-            return event.text("old-log").filter(log -> event.is(AuditAction.RESTORE)).map(log -> new RestoredFrom(
-                UUID.fromString(log),
-                LogPoint.of(event.number("old-records").orElse(0), Arrays.copyOf(HexFormat.of().parseHex(event.text("old-head").orElse("")), TreeHash.LENGTH)),
-                record.wallMillis()));
+            return event.text("old-log")
+                    .filter(log -> event.is(AuditAction.RESTORE))
+                    .map(log -> new RestoredFrom(
+                            UUID.fromString(log),
+                            LogPoint.of(
+                                    event.number("old-records").orElse(0),
+                                    Arrays.copyOf(
+                                            HexFormat.of()
+                                                    .parseHex(event.text("old-head")
+                                                            .orElse("")),
+                                            TreeHash.LENGTH)),
+                            record.wallMillis()));
         } catch (IllegalArgumentException e) {
             // A salvaged store may have had no head, and so no name for its log.
             return Optional.empty();
@@ -43,7 +51,8 @@ public record RestoredFrom(UUID log, LogPoint point, long millis) {
 
     public static Optional<RestoredFrom> read(DataInput in) throws IOException {
         return in.readBoolean()
-            ? Optional.of(new RestoredFrom(new UUID(in.readLong(), in.readLong()), LogPoint.read(in), in.readLong()))
-            : Optional.empty();
+                ? Optional.of(
+                        new RestoredFrom(new UUID(in.readLong(), in.readLong()), LogPoint.read(in), in.readLong()))
+                : Optional.empty();
     }
 }

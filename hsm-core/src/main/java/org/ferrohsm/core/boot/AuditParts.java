@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
-import org.ferrohsm.core.backup.history.HistoryWatch;
-
 import java.time.Duration;
 import org.ferrohsm.audit.failure.FailureLog;
 import org.ferrohsm.audit.log.Anchoring;
@@ -15,6 +13,7 @@ import org.ferrohsm.audit.log.Pruning;
 import org.ferrohsm.audit.log.UsageLeases;
 import org.ferrohsm.audit.search.EventLog;
 import org.ferrohsm.core.anchor.Anchors;
+import org.ferrohsm.core.backup.history.HistoryWatch;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.crypto.engine.Engines;
@@ -29,7 +28,7 @@ record AuditParts(
         LogEntries entries,
         EventLog events,
         Duration checkpointInterval) {
-    
+
     static AuditParts open(HsmConfig config, LayeredStore store, AuditSettings settings, Engines engines) {
         AuditLog log = AuditLog.open(store, settings, store.longestHead());
         Anchoring anchoring = new Anchoring(
@@ -42,9 +41,9 @@ record AuditParts(
                         config.anchorSettings(engines, settings.clock())),
                 config.anchorSpool(),
                 config.anchorWhenAway());
-        
+
         Checkpoints checkpoints = new Checkpoints(store, log, settings, engines, anchoring);
-        
+
         LogEntries entries = new LogEntries(settings.key(), settings.random());
         return new AuditParts(
                 log,
@@ -57,13 +56,16 @@ record AuditParts(
     }
 
     /** Compares the store with its places and anchors, before the first client is served. */
-void compare(HistoryWatch watch) {
- watch.start();
- anchoring.compareNewest();
- if (!anchoring.senders().isEmpty()) { checkpoints.createKeys(); }
-}
+    void compare(HistoryWatch watch) {
+        watch.start();
+        anchoring.compareNewest();
+        if (!anchoring.senders().isEmpty()) {
+            checkpoints.createKeys();
+        }
+    }
 
-AuditWorker worker(HistoryWatch watch, FailureLog failures) { return new AuditWorker(watch::step, checkpoints, checkpointInterval, anchoring, log, leases, events, failures);
+    AuditWorker worker(HistoryWatch watch, FailureLog failures) {
+        return new AuditWorker(watch::step, checkpoints, checkpointInterval, anchoring, log, leases, events, failures);
     }
 
     Pruning pruning(TokenStore store) {

@@ -30,7 +30,8 @@ final class AuditWorker implements AutoCloseable {
     /** So that indexing an old log neither delays a checkpoint nor takes a whole core. */
     private static final int BLOCKS_PER_SECOND = 8;
 
-    private final Runnable watching; private final Checkpoints checkpoints;
+    private final Runnable watching;
+    private final Checkpoints checkpoints;
     private final Duration interval;
     private final Anchoring anchoring;
     private final AuditLog audit;
@@ -41,14 +42,17 @@ final class AuditWorker implements AutoCloseable {
     private final CountDownLatch ending = new CountDownLatch(1);
     private boolean failing;
 
-    AuditWorker(Runnable watching, Checkpoints checkpoints,
+    AuditWorker(
+            Runnable watching,
+            Checkpoints checkpoints,
             Duration interval,
             Anchoring anchoring,
             AuditLog audit,
             UsageLeases leases,
             EventLog events,
             FailureLog failures) {
-        this.watching = watching; this.leases = leases;
+        this.watching = watching;
+        this.leases = leases;
         this.checkpoints = checkpoints;
         this.interval = interval;
         this.anchoring = anchoring;
@@ -69,7 +73,8 @@ final class AuditWorker implements AutoCloseable {
     }
 
     private void step(Runnable delivery) {
-        watching.run(); boolean signed = attempt(CHECKPOINTS, this::work);
+        watching.run();
+        boolean signed = attempt(CHECKPOINTS, this::work);
         if (attempt(DELIVERY, delivery) && signed) {
             failing = false;
         }

@@ -5,34 +5,32 @@ package org.ferrohsm.core.boot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.platform.PrivateFiles;
-
-import java.util.Objects;
-import org.ferrohsm.audit.log.LogHistory;
-import org.ferrohsm.core.backup.history.HistoryWatch;
-import org.ferrohsm.core.backup.restore.HistoryReader;
-import org.ferrohsm.store.Stores;
-import org.jspecify.annotations.Nullable;
-
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongSupplier;
+import org.ferrohsm.audit.log.LogHistory;
 import org.ferrohsm.core.backup.Progress;
 import org.ferrohsm.core.backup.continuous.ChangeNotes;
 import org.ferrohsm.core.backup.continuous.ContinuousBackups;
 import org.ferrohsm.core.backup.continuous.SenderParts;
+import org.ferrohsm.core.backup.history.HistoryWatch;
 import org.ferrohsm.core.backup.place.Place;
+import org.ferrohsm.core.backup.restore.HistoryReader;
 import org.ferrohsm.core.backup.restore.Selection;
 import org.ferrohsm.core.backup.restore.Until;
 import org.ferrohsm.core.config.ConfigKey;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.seal.EarlierRoots;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.core.token.UnsavedKeys;
+import org.ferrohsm.platform.PrivateFiles;
+import org.ferrohsm.store.Stores;
+import org.jspecify.annotations.Nullable;
 
 /** Wires the continuous backups of a store. It has to be made before anything is written. */
 final class BackupParts {
@@ -40,7 +38,8 @@ final class BackupParts {
     private final LayeredStore store;
     private final SecureRandom random;
     private final List<Place> places;
-    private final ChangeNotes notes; private @Nullable HistoryWatch watch;
+    private final ChangeNotes notes;
+    private @Nullable HistoryWatch watch;
 
     BackupParts(HsmConfig config, LayeredStore store, SecureRandom random) {
         this.config = config;
@@ -55,35 +54,47 @@ final class BackupParts {
     ContinuousBackups continuous(
             AuditParts auditing, SenderParts.Snapshots snapshots, Clock clock, LongSupplier nanos) {
         SenderParts parts = new SenderParts(
-                        new UncheckedStore(store),
-                        store::keys,
-                        notes,
-                        auditing.log(),
-                        auditing.checkpoints(),
-                        snapshots,
-                        this::tryChain,
-                        (tx, records) -> UnsavedKeys.saved(tx, records - 1),
-                        () -> StagingFolder.of(config),
-                        Duration.ofDays(config.values().number(ConfigKey.BACKUP_DAYS)),
-                        clock,
-                        nanos,
-                        random,
-                        config.failures(), config.node(), this::watch);
-ContinuousBackups backups = new ContinuousBackups(parts, places, origin());
-LogHistory history = auditing.anchoring().history();
-watch = new HistoryWatch(parts, history, backups,
- backups.configured().stream().map(place -> new HistoryReader(place, store::keys, config::unsealer, this::scratch)).toList(),
- config.surroundings().scheduler().isPresent() ? Runnable::run : BackupParts::inThread,
- config.isStoreRemote() && Stores.acceptsLoss(config.store()));
-history.observe(watch);
-return backups; }
+                new UncheckedStore(store),
+                store::keys,
+                notes,
+                auditing.log(),
+                auditing.checkpoints(),
+                snapshots,
+                this::tryChain,
+                (tx, records) -> UnsavedKeys.saved(tx, records - 1),
+                () -> StagingFolder.of(config),
+                Duration.ofDays(config.values().number(ConfigKey.BACKUP_DAYS)),
+                clock,
+                nanos,
+                random,
+                config.failures(),
+                config.node(),
+                this::watch);
+        ContinuousBackups backups = new ContinuousBackups(parts, places, origin());
+        LogHistory history = auditing.anchoring().history();
+        watch = new HistoryWatch(
+                parts,
+                history,
+                backups,
+                backups.configured().stream()
+                        .map(place -> new HistoryReader(place, store::keys, config::unsealer, this::scratch))
+                        .toList(),
+                config.surroundings().scheduler().isPresent() ? Runnable::run : BackupParts::inThread,
+                config.isStoreRemote() && Stores.acceptsLoss(config.store()));
+        history.observe(watch);
+        return backups;
+    }
 
-/** It exists once {@link #continuous} has returned. */
-HistoryWatch watch() { return Objects.requireNonNull(watch); }
+    /** It exists once {@link #continuous} has returned. */
+    HistoryWatch watch() {
+        return Objects.requireNonNull(watch);
+    }
 
-private static void inThread(Runnable work) {
- Thread thread = new Thread(work, "ferrohsm-history"); thread.setDaemon(true); thread.start();
-}
+    private static void inThread(Runnable work) {
+        Thread thread = new Thread(work, "ferrohsm-history");
+        thread.setDaemon(true);
+        thread.start();
+    }
 
     /** The configuration file that names the places, or would. Empty if a program's own options name them. */
     private String origin() {
@@ -98,14 +109,18 @@ private static void inThread(Runnable work) {
                     place,
                     new Selection(chainPrefix, Until.END, false),
                     new EarlierRoots(store.keys(), none, config.unsealer()),
-                    scratch(), progress);
+                    scratch(),
+                    progress);
         }
     }
 
-/** A node of a cluster that has never written a backup does not have this folder yet. */
-private Path scratch() {
- Path folder = StagingFolder.of(config);
- try { return Files.isDirectory(folder) ? folder : PrivateFiles.createFolders(folder); }
- catch (IOException e) { throw Fault.DEVICE_MEMORY.because("cannot create " + folder + " for a temporary copy of a backup: " + e, e); }
-}
+    /** A node of a cluster that has never written a backup does not have this folder yet. */
+    private Path scratch() {
+        Path folder = StagingFolder.of(config);
+        try {
+            return Files.isDirectory(folder) ? folder : PrivateFiles.createFolders(folder);
+        } catch (IOException e) {
+            throw Fault.DEVICE_MEMORY.because("cannot create " + folder + " for a temporary copy of a backup: " + e, e);
+        }
+    }
 }

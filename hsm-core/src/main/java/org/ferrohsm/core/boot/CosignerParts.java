@@ -38,7 +38,13 @@ public record CosignerParts(Joins joins, Cosigner cosigner, Front front) impleme
     }
 
     static Links links(HsmConfig config, SecureRandom random) {
-        return new Links(config::cosignerFolder, config::proxies, config.cosignerTimeout(), random, config.failures(), config.isTrial());
+        return new Links(
+                config::cosignerFolder,
+                config::proxies,
+                config.cosignerTimeout(),
+                random,
+                config.failures(),
+                config.isTrial());
     }
 
     @Override

@@ -74,8 +74,8 @@ public final class HsmHost implements AutoCloseable {
                     .ifPresent(host::publish);
         } catch (HsmException e) {
             // A file that could not be created is a wrong path, since no later attempt would create it.
-            boolean isUncreated =
-                    mayCreate && config.storeFile().filter(file -> !Files.exists(file)).isPresent();
+            boolean isUncreated = mayCreate
+                    && config.storeFile().filter(file -> !Files.exists(file)).isPresent();
             if (isUncreated || !host.canPass(e)) {
                 throw e;
             }
@@ -181,9 +181,7 @@ public final class HsmHost implements AutoCloseable {
     /** See {@link SealOperations#check}. */
     public List<SealOperations.Check> check() {
         return runtime == null
-                ? knownSeals().slots().stream()
-                        .map(config.seals()::check)
-                        .toList()
+                ? knownSeals().slots().stream().map(config.seals()::check).toList()
                 : runtime().seals().check();
     }
 

@@ -2,9 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
-import org.ferrohsm.core.backup.history.HistoryWatch;
-import org.ferrohsm.core.maintenance.resume.ResumeService;
-
 import java.time.Clock;
 import java.util.List;
 import java.util.Set;
@@ -20,12 +17,14 @@ import org.ferrohsm.audit.log.Pruning;
 import org.ferrohsm.audit.search.EventLog;
 import org.ferrohsm.core.admin.StoreOperations;
 import org.ferrohsm.core.backup.continuous.ContinuousBackups;
+import org.ferrohsm.core.backup.history.HistoryWatch;
 import org.ferrohsm.core.governance.StorePolicyEnforcer;
 import org.ferrohsm.core.lifecycle.Lifecycle;
 import org.ferrohsm.core.maintenance.BackupService;
 import org.ferrohsm.core.maintenance.SealService;
 import org.ferrohsm.core.maintenance.StagedBackups;
 import org.ferrohsm.core.maintenance.StoredLog;
+import org.ferrohsm.core.maintenance.resume.ResumeService;
 import org.ferrohsm.core.maintenance.upkeep.Upkeep;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.profile.ProfileRules;
@@ -363,11 +362,15 @@ public final class HsmRuntime implements AutoCloseable {
         return parts.continuous;
     }
 
-    public HistoryWatch histories() { return parts.histories; }
+    public HistoryWatch histories() {
+        return parts.histories;
+    }
 
-public ResumeService resuming() { return parts.resuming; }
+    public ResumeService resuming() {
+        return parts.resuming;
+    }
 
-public StorePolicyEnforcer pruningApprovals() {
+    public StorePolicyEnforcer pruningApprovals() {
         return parts.maintenance.pruning();
     }
 

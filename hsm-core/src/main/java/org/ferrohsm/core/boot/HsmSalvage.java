@@ -48,7 +48,8 @@ public final class HsmSalvage {
      * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR if a token's governance is missing or older, so that its keys would
      *     lose their rules, or if a token would not work; ARGUMENTS_BAD if the target is not empty
      */
-    public static Salvaged salvage(HsmConfig damaged, HsmConfig target, SealKeySource seals, String actor, boolean isPartial) {
+    public static Salvaged salvage(
+            HsmConfig damaged, HsmConfig target, SealKeySource seals, String actor, boolean isPartial) {
         new StoreMaintenance(damaged, damaged.surroundings().clock()).requireExisting();
         NewLog log = new NewLog(target, actor);
         try (TokenStore raw = damaged.openStore()) {
@@ -57,7 +58,11 @@ public final class HsmSalvage {
             }
             try (LayeredStore store = StoreOpener.unseal(damaged, raw, seals, damaged.surroundings()::nanos)) {
                 return store.read(from -> {
-                    Rows rows = new Rows(store, from, isPartial, damaged.surroundings().clock().millis());
+                    Rows rows = new Rows(
+                            store,
+                            from,
+                            isPartial,
+                            damaged.surroundings().clock().millis());
                     RootKeys keys = store.keys();
                     NewLog.Begun begun = log.begin(
                             () -> RootKeys.of(RootEntry.parse(RootKey.wrapped(from), raw.location()), keys.current()),
@@ -131,8 +136,9 @@ public final class HsmSalvage {
         private void lose(String token, String why, String effect) {
             String what = token + " cannot be salvaged whole (" + why + ")";
             if (!isPartial) {
-                throw Fault.DEVICE_ERROR.because("the " + what + ": put the rows back, run `ferrohsm backup restore`, or"
-                        + " add --partial to salvage the rest (docs/runbooks/damaged-store.md)");
+                throw Fault.DEVICE_ERROR.because(
+                        "the " + what + ": put the rows back, run `ferrohsm backup restore`, or"
+                                + " add --partial to salvage the rest (docs/runbooks/damaged-store.md)");
             }
             differences.add("The " + what + ". " + effect + ".");
         }

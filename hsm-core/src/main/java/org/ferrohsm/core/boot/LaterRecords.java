@@ -32,9 +32,11 @@ import org.jspecify.annotations.Nullable;
  * @param unread why it was not read, or empty
  * @param changes those that a place has
  */
-public record LaterRecords(String name, boolean isAnchor, OptionalLong last, String unread, Optional<LaterChanges> changes) {
+public record LaterRecords(
+        String name, boolean isAnchor, OptionalLong last, String unread, Optional<LaterChanges> changes) {
     /** Asks the configured anchors, and the places other than {@code restored}. It never fails, because the restore is done. */
-    public static List<LaterRecords> ask(HsmConfig config, UUID log, long restoredRecords, String restored, SealKeySource seals, Path scratch) {
+    public static List<LaterRecords> ask(
+            HsmConfig config, UUID log, long restoredRecords, String restored, SealKeySource seals, Path scratch) {
         List<LaterRecords> all = new ArrayList<>();
         for (String word : config.values().words(ConfigKey.AUDIT_ANCHORS)) {
             try {

@@ -122,9 +122,11 @@ record MaintenanceParts(
 
     private static RootKey keyOfBackup(LayeredStore store, SealProviders seals) {
         RootKeys keys = store.keys();
-        if (!store.hasAuthenticRoot() && seals.check(keys.entry().slots().get(0)).health() != SealOperations.Health.OK) {
-            throw Fault.DEVICE_ERROR.because("nothing could open a backup of this store, because its stored root key has"
-                    + " been changed or damaged: do not stop this process, and follow docs/runbooks/damaged-store.md");
+        if (!store.hasAuthenticRoot()
+                && seals.check(keys.entry().slots().get(0)).health() != SealOperations.Health.OK) {
+            throw Fault.DEVICE_ERROR.because(
+                    "nothing could open a backup of this store, because its stored root key has"
+                            + " been changed or damaged: do not stop this process, and follow docs/runbooks/damaged-store.md");
         }
         if (keys.entry().slots().stream().allMatch(seals::isInMemory)) {
             throw Fault.ACTION_PROHIBITED.because("nothing could open a backup of this store, because its seal key is"

@@ -123,7 +123,10 @@ public final class RecoveryUpload {
         }
         if (!hasRootKey) {
             throw Fault.DATA_INVALID.because(place.name() + " has no backup that opens"
-                    + problems.values().stream().limit(1).map(all -> ": " + all.get(0)).collect(Collectors.joining()));
+                    + problems.values().stream()
+                            .limit(1)
+                            .map(all -> ": " + all.get(0))
+                            .collect(Collectors.joining()));
         }
         return problems.values().stream()
                 .map(all -> "Warning: a part of the place was left out: " + all.get(0) + "."

@@ -2,12 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
-import org.ferrohsm.core.backup.history.HistoryWatch;
-import org.ferrohsm.core.maintenance.resume.ResumeParts;
-import org.ferrohsm.core.maintenance.resume.ResumeService;
-import org.ferrohsm.core.token.KeyBindings;
-import org.ferrohsm.core.token.TokenDescription;
-
 import java.io.OutputStream;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -23,6 +17,7 @@ import org.ferrohsm.core.apply.PolicyAdmission;
 import org.ferrohsm.core.backup.BackupFile;
 import org.ferrohsm.core.backup.Progress;
 import org.ferrohsm.core.backup.continuous.ContinuousBackups;
+import org.ferrohsm.core.backup.history.HistoryWatch;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.Modules;
@@ -34,6 +29,8 @@ import org.ferrohsm.core.governance.ledger.GovernanceTime;
 import org.ferrohsm.core.governance.ledger.Ledger;
 import org.ferrohsm.core.keyring.StoredKmipNames;
 import org.ferrohsm.core.lifecycle.Lifecycle;
+import org.ferrohsm.core.maintenance.resume.ResumeParts;
+import org.ferrohsm.core.maintenance.resume.ResumeService;
 import org.ferrohsm.core.named.NameGuard;
 import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.core.named.OutdatedCopies;
@@ -69,6 +66,7 @@ import org.ferrohsm.core.session.UsedIvs;
 import org.ferrohsm.core.signing.FileSigner;
 import org.ferrohsm.core.signing.OpenPgpCertificates;
 import org.ferrohsm.core.threshold.Links;
+import org.ferrohsm.core.token.KeyBindings;
 import org.ferrohsm.core.token.KeyRecords;
 import org.ferrohsm.core.token.KeyStates;
 import org.ferrohsm.core.token.ObjectRows;
@@ -77,6 +75,7 @@ import org.ferrohsm.core.token.PinGuard;
 import org.ferrohsm.core.token.RowCheck;
 import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.core.token.StateRoot;
+import org.ferrohsm.core.token.TokenDescription;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.crypto.engine.Engines;
@@ -88,7 +87,9 @@ import org.ferrohsm.store.api.StoreReader;
 /** The services of one store, wired by hand. */
 final class ServiceParts {
     final AuditParts auditing;
-    final ContinuousBackups continuous; final HistoryWatch histories; final ResumeService resuming;
+    final ContinuousBackups continuous;
+    final HistoryWatch histories;
+    final ResumeService resuming;
     final Gate gate;
     final StateRoot stateRoot;
     final Coverage coverage;
@@ -137,7 +138,9 @@ final class ServiceParts {
         BackupParts backups = new BackupParts(config, store, random);
         auditing = AuditParts.open(config, store, config.auditSettings(root, clock, nanos, random), engines);
         continuous = backups.continuous(auditing, this::snapshot, clock, nanos);
-        histories = backups.watch(); auditing.compare(histories); AuditLog audit = auditing.log();
+        histories = backups.watch();
+        auditing.compare(histories);
+        AuditLog audit = auditing.log();
         leases = auditing.leases();
         time = new GovernanceTime(clock, nanos, Host.boot());
         Ledger ledger = new Ledger(root, audit, time, random);
@@ -236,8 +239,20 @@ final class ServiceParts {
         messages = new MessageService(gate, nonces);
         messageSigning = new MessageSigningService(gate, signing);
         health = new HealthService(unchecked, directory, coverage, random);
-        resuming = new ResumeService(new ResumeParts(transactions, histories, auditing.anchoring(), auditing.checkpoints(), governed, coverage, stateRoot, directory, keyStates,
-new KeyBindings(root, random), row -> TokenDescription.open(row, root), clock)); maintenance = MaintenanceParts.of(config, store, tokens, governed, auditing, continuous, clock, nanos, random);
+        resuming = new ResumeService(new ResumeParts(
+                transactions,
+                histories,
+                auditing.anchoring(),
+                auditing.checkpoints(),
+                governed,
+                coverage,
+                stateRoot,
+                directory,
+                keyStates,
+                new KeyBindings(root, random),
+                row -> TokenDescription.open(row, root),
+                clock));
+        maintenance = MaintenanceParts.of(config, store, tokens, governed, auditing, continuous, clock, nanos, random);
     }
 
     private BackupFile.Written snapshot(StoreReader tx, OutputStream out, Progress progress) {

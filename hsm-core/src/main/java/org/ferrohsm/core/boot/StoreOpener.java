@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
-import org.ferrohsm.store.Stores;
-
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Optional;
@@ -22,6 +20,7 @@ import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.store.StoreCopy;
+import org.ferrohsm.store.Stores;
 import org.ferrohsm.store.api.Node;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.TokenStore;
@@ -103,5 +102,11 @@ final class StoreOpener {
                 : Fault.ARGUMENTS_BAD.because(String.valueOf(failure.getMessage()), failure);
     }
 
-static boolean lacksTables(HsmConfig config) { try { return config.isStoreRemote() && !Stores.hasTables(config.store()); } catch (IllegalArgumentException | StoreException e) { throw fault(e); } }
+    static boolean lacksTables(HsmConfig config) {
+        try {
+            return config.isStoreRemote() && !Stores.hasTables(config.store());
+        } catch (IllegalArgumentException | StoreException e) {
+            throw fault(e);
+        }
+    }
 }

@@ -86,8 +86,8 @@ public final class Verification implements SealKeySource {
         }
         try {
             place.add(names.receipt(), new byte[0]);
-            return seal + " is verified. The store learns that within a minute, from the empty file "
-                    + names.receipt() + " in its place.";
+            return seal + " is verified. The store learns that within a minute, from the empty file " + names.receipt()
+                    + " in its place.";
         } catch (PlaceException e) {
             return seal + " is verified, but the store cannot be told (" + e.getMessage() + "): create the empty file "
                     + names.receipt() + " in its place.";

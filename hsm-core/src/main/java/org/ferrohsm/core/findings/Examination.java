@@ -130,7 +130,8 @@ final class Examination {
     void askFirst(Runnable source) {
         Examination own = new Examination(runtime, reader, now, slot, new ArrayList<>());
         own.ask(source);
-        own.all.forEach(first -> all.removeIf(each -> each.slot().equals(slot) && each.text().equals(first.text())));
+        own.all.forEach(first ->
+                all.removeIf(each -> each.slot().equals(slot) && each.text().equals(first.text())));
         all.addAll(0, own.all);
     }
 

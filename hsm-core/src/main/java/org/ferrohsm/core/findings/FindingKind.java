@@ -9,7 +9,7 @@ public enum FindingKind {
     STORE("store", "the store cannot be read completely, or has stopped"),
     TOKEN("", "a token is damaged, or has stopped"),
     HISTORY("history", "the store has had another history, or a chain cannot be compared with it"),
-DISK_SPACE("disk", "the store's volume is running out of space"),
+    DISK_SPACE("disk", "the store's volume is running out of space"),
     LOG_SIZE("audit log", "the audit log should be archived"),
     CLOCK("clock", "the time on record is ahead of the clock"),
     SEAL("seal", "a seal does not open, so the daemon may stay sealed after a restart"),

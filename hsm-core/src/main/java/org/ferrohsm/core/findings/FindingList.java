@@ -29,7 +29,8 @@ public record FindingList(HsmRuntime runtime, Application application) {
             SpaceFindings::of,
             BackupFindings::of,
             AuditFindings::size,
-            AuditFindings::anchors, HistoryFindings::of,
+            AuditFindings::anchors,
+            HistoryFindings::of,
             AuditFindings::running,
             MaintenanceFindings::of,
             ServiceFindings::of,
@@ -52,7 +53,8 @@ public record FindingList(HsmRuntime runtime, Application application) {
             PolicyFindings::verdict);
 
     /** Errors of these kinds refuse uses. They are listed first and in this order, because they can explain all others. */
-    private static final List<FindingKind> STOPS = List.of(FindingKind.STORE, FindingKind.DISK_SPACE, FindingKind.TOKEN);
+    private static final List<FindingKind> STOPS =
+            List.of(FindingKind.STORE, FindingKind.DISK_SPACE, FindingKind.TOKEN);
 
     /** For a process on this machine. */
     public List<Finding> examine(Optional<Session> session) {

@@ -22,16 +22,32 @@ final class HistoryFindings {
         Hold hold = examination.runtime().auditLog().hold();
         // A stop of all keys is reported like every other reason for that.
         if (!hold.isNone() && !hold.stopsAll()) {
-            examination.error(FindingKind.STORE, hold.summary()).about("history").advice("run `" + RESUME + "`: docs/runbooks/history.md").command(RESUME)
-                .reveals(Observation.Detail.OBJECTS, "the store has another history, so changes wait", RESUME);
+            examination
+                    .error(FindingKind.STORE, hold.summary())
+                    .about("history")
+                    .advice("run `" + RESUME + "`: docs/runbooks/history.md")
+                    .command(RESUME)
+                    .reveals(Observation.Detail.OBJECTS, "the store has another history, so changes wait", RESUME);
         }
         watch.forks().stream()
-            .filter(fork -> fork.outcome() == LogFork.Outcome.USES && Math.abs(examination.now() - fork.millis()) < SHOWN.toMillis())
-            .reduce((earlier, later) -> later)
-            .ifPresent(fork -> examination.warning(FindingKind.HISTORY, "at " + Examination.moment(fork.millis()) + " the store went on without "
-                    + (fork.end().count() - fork.from()) + " records of another history, which changed no key and no right, from " + fork.writer())
-                .advice("unless a failover, a snapshot or a test copy explains that, investigate: docs/runbooks/history.md").reveals(Observation.Detail.FILES));
-        watch.doubts().forEach(doubt -> examination.warning(FindingKind.HISTORY, doubt).about("chain")
-            .advice("`ferrohsm backup show PLACE` lists the keys that only the place has").reveals(Observation.Detail.FILES));
+                .filter(fork -> fork.outcome() == LogFork.Outcome.USES
+                        && Math.abs(examination.now() - fork.millis()) < SHOWN.toMillis())
+                .reduce((earlier, later) -> later)
+                .ifPresent(fork -> examination
+                        .warning(
+                                FindingKind.HISTORY,
+                                "at " + Examination.moment(fork.millis()) + " the store went on without "
+                                        + (fork.end().count() - fork.from())
+                                        + " records of another history, which changed no key and no right, from "
+                                        + fork.writer())
+                        .advice(
+                                "unless a failover, a snapshot or a test copy explains that, investigate: docs/runbooks/history.md")
+                        .reveals(Observation.Detail.FILES));
+        watch.doubts()
+                .forEach(doubt -> examination
+                        .warning(FindingKind.HISTORY, doubt)
+                        .about("chain")
+                        .advice("`ferrohsm backup show PLACE` lists the keys that only the place has")
+                        .reveals(Observation.Detail.FILES));
     }
 }

@@ -43,7 +43,8 @@ public final class UnsavedViews {
                                 // A mount that is away could hold this call up.
                                 place.problem().isEmpty()
                                         && place.folder()
-                                                .flatMap(folder -> store.map(file -> MOUNTS.ask(List.of(folder, file), () -> shareFileSystem(folder, file))))
+                                                .flatMap(folder -> store.map(file -> MOUNTS.ask(
+                                                        List.of(folder, file), () -> shareFileSystem(folder, file))))
                                                 .orElse(false),
                                 place.problem(),
                                 place.since(),

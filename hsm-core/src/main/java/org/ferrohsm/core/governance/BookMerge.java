@@ -17,7 +17,8 @@ public final class BookMerge {
     /** A policy needs its modules and enough people, so these are taken together or not at all. */
     private static final Set<EntryKind> RULES = Set.of(EntryKind.POLICY, EntryKind.POLICY_MODULE, EntryKind.PEOPLE);
 
-    private static final Set<EntryKind> OTHERS = Set.of(EntryKind.SERVICE_ROW, EntryKind.LASTING_ROW, EntryKind.PERSON_ROW);
+    private static final Set<EntryKind> OTHERS =
+            Set.of(EntryKind.SERVICE_ROW, EntryKind.LASTING_ROW, EntryKind.PERSON_ROW);
 
     private final Sides sides;
     private final List<String> taken = new ArrayList<>();
@@ -27,20 +28,24 @@ public final class BookMerge {
     /** @param hasOwnKeys whether this history has objects that the other's policy has never examined */
     public BookMerge(Sides sides, boolean hasOwnKeys) {
         this.sides = sides;
-        boolean keepsRules = hasOwnRules(sides)
-            || (hasOwnKeys && hasOwnPolicy(sides.swapped()));
+        boolean keepsRules = hasOwnRules(sides) || (hasOwnKeys && hasOwnPolicy(sides.swapped()));
         for (String name : sides.entryNames()) {
-            EntryKind kind = EntryKind.of(sides.token(), name).filter(found -> RULES.contains(found) || OTHERS.contains(found)).orElse(null);
-            Sides.Choice choice = kind == null || name.endsWith(Restoration.TIME) ? Sides.Choice.KEEP : sides.choose(name);
-            if (choice == Sides.Choice.KEEP || (kind == EntryKind.PERSON_ROW && (keepsRules || choice == Sides.Choice.CONFLICT))) {
+            EntryKind kind = EntryKind.of(sides.token(), name)
+                    .filter(found -> RULES.contains(found) || OTHERS.contains(found))
+                    .orElse(null);
+            Sides.Choice choice =
+                    kind == null || name.endsWith(Restoration.TIME) ? Sides.Choice.KEEP : sides.choose(name);
+            if (choice == Sides.Choice.KEEP
+                    || (kind == EntryKind.PERSON_ROW && (keepsRules || choice == Sides.Choice.CONFLICT))) {
                 continue;
             }
             if (keepsRules && RULES.contains(kind)) {
                 leavesRules = true;
             } else {
                 // The end of a client is stricter than any change of it.
-                boolean endsClient = sides.base().isPresent() && name.startsWith(EntryKind.SERVICE_ROW.entryName(StoredClients.KIND))
-                    && sides.theirs().entry(sides.token(), name).isEmpty();
+                boolean endsClient = sides.base().isPresent()
+                        && name.startsWith(EntryKind.SERVICE_ROW.entryName(StoredClients.KIND))
+                        && sides.theirs().entry(sides.token(), name).isEmpty();
                 (choice == Sides.Choice.TAKE || endsClient ? taken : left).add(name);
             }
         }
@@ -52,9 +57,11 @@ public final class BookMerge {
     }
 
     /** The same for a policy or people. */
-public static boolean hasOwnRules(Sides sides) { return hasOwnPolicy(sides) || sides.swapped().choose(EntryKind.PEOPLE.entryName()) != Sides.Choice.KEEP; }
+    public static boolean hasOwnRules(Sides sides) {
+        return hasOwnPolicy(sides) || sides.swapped().choose(EntryKind.PEOPLE.entryName()) != Sides.Choice.KEEP;
+    }
 
-/** Whether the other history's policy or people are not taken. */
+    /** Whether the other history's policy or people are not taken. */
     public boolean leavesRules() {
         return leavesRules;
     }

@@ -2,10 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.governance;
 
-import java.util.Comparator;
-
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -104,20 +103,27 @@ final class Counters {
     }
 
     /** Gives each count the later period and the higher number of two histories. */
-static void merge(StoreWriter tx, GovernanceState state, SortedMap<byte[], byte[]> other) {
- Comparator<Count> order = Comparator.<Count>comparingLong(count -> count.since.millis());
- SortedMap<byte[], byte[]> changed = HashTree.values();
- other.forEach((name, bytes) -> {
-  Count theirs = Count.decode(bytes);
-  Count ours = state.count(tx, name).map(Count::decode).orElse(null);
-  if (ours == null || !ours.equals(theirs)) {
-   changed.put(name, ours == null ? bytes : new Count((order.compare(ours, theirs) < 0 ? theirs : ours).since, Math.max(ours.uses, theirs.uses)).encode());
-  }
- });
- state.count(tx, changed);
-}
+    static void merge(StoreWriter tx, GovernanceState state, SortedMap<byte[], byte[]> other) {
+        Comparator<Count> order = Comparator.<Count>comparingLong(count -> count.since.millis());
+        SortedMap<byte[], byte[]> changed = HashTree.values();
+        other.forEach((name, bytes) -> {
+            Count theirs = Count.decode(bytes);
+            Count ours = state.count(tx, name).map(Count::decode).orElse(null);
+            if (ours == null || !ours.equals(theirs)) {
+                changed.put(
+                        name,
+                        ours == null
+                                ? bytes
+                                : new Count(
+                                                (order.compare(ours, theirs) < 0 ? theirs : ours).since,
+                                                Math.max(ours.uses, theirs.uses))
+                                        .encode());
+            }
+        });
+        state.count(tx, changed);
+    }
 
-/** A period that began in the future begins now, with the uses that it has. So none ends earlier than it truly does. */
+    /** A period that began in the future begins now, with the uses that it has. So none ends earlier than it truly does. */
     static void correct(TimeCorrection plan) {
         UnaryOperator<byte[]> redated = bytes -> {
             Count count = Count.decode(bytes);

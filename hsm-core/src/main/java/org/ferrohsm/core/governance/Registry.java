@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.governance;
 
-import org.ferrohsm.audit.log.Hold;
-
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -19,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.ferrohsm.audit.log.Hold;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.fault.Fault;
@@ -366,6 +365,8 @@ public final class Registry {
         return ByteBuffer.wrap(hint).getLong();
     }
 
-/** What waits because the store has another history. */
-public Hold hold() { return governance.audit().hold(); }
+    /** What waits because the store has another history. */
+    public Hold hold() {
+        return governance.audit().hold();
+    }
 }

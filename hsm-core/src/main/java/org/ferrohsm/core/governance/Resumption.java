@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.governance;
 
-import org.ferrohsm.core.governance.policy.Decision;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -20,11 +20,11 @@ import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.core.governance.ledger.Ledger;
 import org.ferrohsm.core.governance.people.Approver;
 import org.ferrohsm.core.governance.people.People;
+import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.Quorum;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** The governance of {@code store resume} in one token: its approval, the end of open requests, and its records (ADR 109). */
 public final class Resumption {
@@ -46,30 +46,44 @@ public final class Resumption {
     }
 
     /** Opens the request unless it has been approved, and returns what to throw once that is committed.
- *
- * @param other the other history, if its administration has a say too
- */
+     *
+     * @param other the other history, if its administration has a say too
+     */
     public Optional<HsmException> ask(StoreWriter tx, Optional<StoreReader> other) {
-        return withPolicy(tx, (state, policy) -> governance.isFree(tx, state, policy, action, data) ? Optional.empty() : perform(tx, state, policy, other.flatMap(this::policyIn)));
+        return withPolicy(
+                tx,
+                (state, policy) -> governance.isFree(tx, state, policy, action, data)
+                        ? Optional.empty()
+                        : perform(tx, state, policy, other.flatMap(this::policyIn)));
     }
 
     /** Spends the approval, if the token has a policy. */
     public void spend(StoreWriter tx) {
-        if (withPolicy(tx, (state, policy) -> perform(tx, state, policy, Optional.empty())).isPresent()) {
+        if (withPolicy(tx, (state, policy) -> perform(tx, state, policy, Optional.empty()))
+                .isPresent()) {
             throw Fault.FUNCTION_REJECTED.because("the store or an approval has changed in the meantime: start again");
         }
     }
 
-    private Optional<HsmException> withPolicy(StoreReader tx, BiFunction<GovernanceState, ActivePolicy, Optional<HsmException>> work) {
-        return ledger.read(tx, token).flatMap(state -> Governance.policy(tx, state).flatMap(policy -> work.apply(state, policy)));
+    private Optional<HsmException> withPolicy(
+            StoreReader tx, BiFunction<GovernanceState, ActivePolicy, Optional<HsmException>> work) {
+        return ledger.read(tx, token)
+                .flatMap(state -> Governance.policy(tx, state).flatMap(policy -> work.apply(state, policy)));
     }
 
-    private Optional<HsmException> perform(StoreWriter tx, GovernanceState state, ActivePolicy policy, Optional<ActivePolicy> theirs) {
-Decision own = governance.decide(policy, action);
-Decision both = theirs.map(other -> own.withAdministration(other.policy().administration(), "the other history's administration decides too")).orElse(own);
-return new Execution(governance, tx, state, policy, action, new ArrayList<>()).run(both, Consultation.NONE, data, new Execution.Spend(), same -> List.of(event())); }
+    private Optional<HsmException> perform(
+            StoreWriter tx, GovernanceState state, ActivePolicy policy, Optional<ActivePolicy> theirs) {
+        Decision own = governance.decide(policy, action);
+        Decision both = theirs.map(other -> own.withAdministration(
+                        other.policy().administration(), "the other history's administration decides too"))
+                .orElse(own);
+        return new Execution(governance, tx, state, policy, action, new ArrayList<>())
+                .run(both, Consultation.NONE, data, new Execution.Spend(), same -> List.of(event()));
+    }
 
-private Optional<ActivePolicy> policyIn(StoreReader other) { return ledger.restored(other, token).flatMap(state -> Governance.policy(other, state)); }
+    private Optional<ActivePolicy> policyIn(StoreReader other) {
+        return ledger.restored(other, token).flatMap(state -> Governance.policy(other, state));
+    }
 
     public AuditEvent.Builder event() {
         return action.event(AuditAction.RESUME);
@@ -83,12 +97,19 @@ private Optional<ActivePolicy> policyIn(StoreReader other) { return ledger.resto
         }
         Quorum quorum = theirs.policy().administration().quorum();
         RequestStore requests = governance.requestStore();
-        List<Approver> voters = ledger.read(tx, token).flatMap(state -> requests.open(tx, state, action.subject(data))).stream()
-            .flatMap(record -> record.votes().values().stream().flatMap(vote -> requests.voteCounter().keyFileApproval(record.request(), vote, quorum, theirs.people()).stream()))
-            .toList();
+        List<Approver> voters =
+                ledger.read(tx, token).flatMap(state -> requests.open(tx, state, action.subject(data))).stream()
+                        .flatMap(record -> record.votes().values().stream()
+                                .flatMap(vote -> requests
+                                        .voteCounter()
+                                        .keyFileApproval(record.request(), vote, quorum, theirs.people())
+                                        .stream()))
+                        .toList();
         if (!quorum.isMetBy(People.groupsByPerson(voters).values())) {
-            throw Fault.FUNCTION_REJECTED.because("the other history has changed the policy or the approvers, so dropping any of it also needs " + quorum
-                + " of its own, and those who have approved are not enough there: end the request with `ferrohsm approval revoke`, ask again, and have people approve who count in both, or take that history (docs/runbooks/history.md)");
+            throw Fault.FUNCTION_REJECTED.because(
+                    "the other history has changed the policy or the approvers, so dropping any of it also needs "
+                            + quorum
+                            + " of its own, and those who have approved are not enough there: end the request with `ferrohsm approval revoke`, ask again, and have people approve who count in both, or take that history (docs/runbooks/history.md)");
         }
     }
 
@@ -97,20 +118,32 @@ private Optional<ActivePolicy> policyIn(StoreReader other) { return ledger.resto
      *
      * @param isNew whether the token has just been copied from the other history
      */
-    public void finish(StoreWriter tx, Optional<BookMerge> merge, boolean isNew, List<AuditEvent.Builder> records, byte[] stateRoot) {
+    public void finish(
+            StoreWriter tx,
+            Optional<BookMerge> merge,
+            boolean isNew,
+            List<AuditEvent.Builder> records,
+            byte[] stateRoot) {
         Optional<GovernanceState> theirs = merge.flatMap(plan -> plan.theirs(ledger));
-        GovernanceState state = isNew ? ledger.restored(tx, token).orElse(null)
-            : theirs.isPresent() ? ledger.readOrBegin(tx, token) : ledger.read(tx, token).orElse(null);
+        GovernanceState state = isNew
+                ? ledger.restored(tx, token).orElse(null)
+                : theirs.isPresent()
+                        ? ledger.readOrBegin(tx, token)
+                        : ledger.read(tx, token).orElse(null);
         List<AuditEvent.Builder> events = new ArrayList<>(records);
         if (state == null) {
             events.add(event().stateRoot(stateRoot));
-            governance.audit().append(tx, events.stream().map(AuditEvent.Builder::build).toList());
+            governance
+                    .audit()
+                    .append(tx, events.stream().map(AuditEvent.Builder::build).toList());
             return;
         }
         for (RequestRecord open : governance.requestStore().all(tx, state)) {
             // A review allows nothing, and this log has no record of a new token's requests.
             if (isNew || open.request().subject().operation() != GovernedOperation.REVIEW) {
-                governance.requestStore().end(tx, state, open, RequestState.Event.SUPERSESSION, WHY, isNew ? new ArrayList<>() : events);
+                governance
+                        .requestStore()
+                        .end(tx, state, open, RequestState.Event.SUPERSESSION, WHY, isNew ? new ArrayList<>() : events);
             }
         }
         theirs.ifPresent(other -> merge.orElseThrow().apply(tx, state, other));

@@ -106,10 +106,12 @@ public final class StorePolicyEnforcer {
             }
             return found;
         });
-        throwAll(refusals); }
+        throwAll(refusals);
+    }
 
-/** Fails with the refusals of several tokens, if there is one. */
-public static void throwAll(List<HsmException> refusals) { if (refusals.size() == 1) {
+    /** Fails with the refusals of several tokens, if there is one. */
+    public static void throwAll(List<HsmException> refusals) {
+        if (refusals.size() == 1) {
             throw refusals.get(0);
         }
         if (!refusals.isEmpty()) {

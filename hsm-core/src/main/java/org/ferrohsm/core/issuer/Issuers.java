@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.issuer;
 
-import org.ferrohsm.audit.log.Hold;
-
 import java.net.URL;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -17,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.ferrohsm.audit.log.Hold;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.access.Callers;
 import org.ferrohsm.core.access.Claim;
@@ -307,5 +306,7 @@ public final class Issuers {
                         Duration.ofSeconds(settings.cacheFor()));
     }
 
-Hold hold() { return registry.hold(); }
+    Hold hold() {
+        return registry.hold();
+    }
 }

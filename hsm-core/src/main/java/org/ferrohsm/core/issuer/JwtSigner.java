@@ -49,8 +49,9 @@ public final class JwtSigner {
         Issuer issuer = directory.find(caller.token(), name).orElseThrow(IssuerDirectory::unknown);
 
         issuers.hold().requireIssuers(caller.token());
-// The active key goes on until a place of backup.to has the next one, and while changes wait.
-        if (issuer.active().isDue(directory.now(issuer)) && issuers.hold().isNone()
+        // The active key goes on until a place of backup.to has the next one, and while changes wait.
+        if (issuer.active().isDue(directory.now(issuer))
+                && issuers.hold().isNone()
                 && !caller.session().access().saving().isWaiting(issuer.next().id())) {
             issuers.rotate(caller.session(), issuer);
             issuer = directory.find(caller.token(), name).orElseThrow(IssuerDirectory::unknown);

@@ -166,7 +166,7 @@ public final class VersionedKeys {
     /** Adds a version unless there already is a newer one than {@code key}. That takes nothing away, so the caller needs no right to it. */
     void addVersionAfter(ClientCall caller, ClientKeyVersion key, Change addition) {
         // Nobody has asked for this version. So while it cannot be stored or saved, the old one goes on,
-// and a later call tries again.
+        // and a later call tries again.
         if (caller.session().access().saving().isStalled() || named.areChangesHeld()) {
             return;
         }

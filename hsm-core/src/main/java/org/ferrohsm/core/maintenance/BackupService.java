@@ -55,6 +55,7 @@ public final class BackupService {
 
     /** The current root key in this thread's transaction. */
     private final Supplier<RootKey> root;
+
     private final Coverage coverage;
     private final SecureRandom random;
     private final Checkpoints checkpoints;

@@ -46,7 +46,13 @@ public final class RecoveryService {
 
     /** Keeps temporary files on the volume of {@code folder}. */
     public RecoveryService(
-            LayeredStore store, SealProviders seals, NamedKeys named, EventLog log, Function<X509Certificate, Optional<String>> revocations, Path folder, LongSupplier nanos) {
+            LayeredStore store,
+            SealProviders seals,
+            NamedKeys named,
+            EventLog log,
+            Function<X509Certificate, Optional<String>> revocations,
+            Path folder,
+            LongSupplier nanos) {
         this.store = store;
         this.seals = seals;
         this.named = named;
@@ -102,7 +108,8 @@ public final class RecoveryService {
             throw Fault.TOKEN_NOT_PRESENT.because(
                     "the source does not have this token, and keys come back only to their own: choose another with --token");
         }
-        return new KeyRecovery(named, session, log, new KeyBindings(store.innerKey(), named.random()), source.lost(), revocations);
+        return new KeyRecovery(
+                named, session, log, new KeyBindings(store.innerKey(), named.random()), source.lost(), revocations);
     }
 
     private <T> T with(Session session, Function<RecoverySource, T> work) {

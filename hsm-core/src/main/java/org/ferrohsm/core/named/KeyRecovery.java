@@ -51,7 +51,13 @@ import org.ferrohsm.store.entry.EntryKind;
  *
  * @param revocations says when and why a certificate was revoked
  */
-public record KeyRecovery(NamedKeys named, Session session, EventLog log, KeyBindings bindings, LostRows source, Function<X509Certificate, Optional<String>> revocations) {
+public record KeyRecovery(
+        NamedKeys named,
+        Session session,
+        EventLog log,
+        KeyBindings bindings,
+        LostRows source,
+        Function<X509Certificate, Optional<String>> revocations) {
     private static final int PAGE = 256;
 
     /** What one request says at most. Approvers must be able to read it. */

@@ -275,7 +275,8 @@ public record NamedKeys(
         // The policy is only asked where the answer matters.
         boolean needsVotes = draft.change.addsKey()
                 && draft.session.access().saving().waits()
-                && (action.filter(needed -> new GovernedUse(governance, needed).needsVotes()).isPresent()
+                && (action.filter(needed -> new GovernedUse(governance, needed).needsVotes())
+                                .isPresent()
                         || (draft.use.orElse(null) instanceof GovernedUse use && use.needsVotes()));
         if (needsVotes && draft.change.isStaged()) {
             draft.session.access().saving().requireAnswer();
@@ -357,6 +358,8 @@ public record NamedKeys(
         }
     }
 
-/** Whether changes wait because the store has another history. */
-public boolean areChangesHeld() { return !gate().hold().isNone(); }
+    /** Whether changes wait because the store has another history. */
+    public boolean areChangesHeld() {
+        return !gate().hold().isNone();
+    }
 }

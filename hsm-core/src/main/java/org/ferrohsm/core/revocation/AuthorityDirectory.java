@@ -75,12 +75,16 @@ public final class AuthorityDirectory {
 
     /** When and why a CA of any token has revoked a certificate, in words. A damaged token is passed over, and stops no other. */
     public Optional<String> revocationOf(X509Certificate certificate) {
-        for (UUID token : slots.contents().values().stream().flatMap(Optional::stream).toList()) {
+        for (UUID token :
+                slots.contents().values().stream().flatMap(Optional::stream).toList()) {
             try {
-                Optional<String> found = registry.read(token, rows -> rows.all(CaRows.SUMMARY).stream()
-                        .map(row -> new CaRows(rows, AuthorityRow.decode(row).id()))
-                        .flatMap(ca -> revocationOf(certificate, ca).stream())
-                        .findFirst());
+                Optional<String> found = registry.read(
+                        token,
+                        rows -> rows.all(CaRows.SUMMARY).stream()
+                                .map(row -> new CaRows(
+                                        rows, AuthorityRow.decode(row).id()))
+                                .flatMap(ca -> revocationOf(certificate, ca).stream())
+                                .findFirst());
                 if (found.isPresent()) {
                     return found;
                 }
@@ -94,7 +98,8 @@ public final class AuthorityDirectory {
     private static Optional<String> revocationOf(X509Certificate certificate, CaRows ca) {
         BigInteger serial = certificate.getSerialNumber();
         return ca.issued(serial)
-                .flatMap(row -> row.isFromList() ? ca.issuer().map(ListIssuer::canonicalName) : Optional.of(row.issuer()))
+                .flatMap(row ->
+                        row.isFromList() ? ca.issuer().map(ListIssuer::canonicalName) : Optional.of(row.issuer()))
                 .filter(IssuedRow.canonical(certificate.getIssuerX500Principal())::equals)
                 .flatMap(issuer -> ca.revocation(serial))
                 .map(revoked -> "at " + Instant.ofEpochMilli(revoked.time()) + " (" + revoked.reason() + ")");

@@ -23,8 +23,9 @@ public final class GivenSealKey {
                     .findFirst()
                     .orElseThrow(() -> Fault.GENERAL_ERROR.because(
                             location + " is sealed, and the key that was given is not one of its seals"));
-            return Optional.of(
-                    RootKey.unwrap(slot.wrappedRoot(), key, location).verifying(entry, location).remembering(key));
+            return Optional.of(RootKey.unwrap(slot.wrappedRoot(), key, location)
+                    .verifying(entry, location)
+                    .remembering(key));
         }
     }
 }

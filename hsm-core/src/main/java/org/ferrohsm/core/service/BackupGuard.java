@@ -40,13 +40,14 @@ public final class BackupGuard {
                                 .filter(HsmObject::isKey)
                                 .map(HsmObject::id)
                                 .toList(),
-                        () -> !isApproved && access.writer()
-                                .withdraw(
-                                        access.token(),
-                                        object -> gate.event(session, AuditAction.OBJECT_DESTROY)
-                                                .object(object.id(), 0)
-                                                .label(Gate.label(object))
-                                                .detail("reason", "no place of backup.to saved it in time"),
-                                        stored));
+                        () -> !isApproved
+                                && access.writer()
+                                        .withdraw(
+                                                access.token(),
+                                                object -> gate.event(session, AuditAction.OBJECT_DESTROY)
+                                                        .object(object.id(), 0)
+                                                        .label(Gate.label(object))
+                                                        .detail("reason", "no place of backup.to saved it in time"),
+                                                stored));
     }
 }

@@ -2,13 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.service;
 
-import org.ferrohsm.audit.log.Hold;
-
 import java.time.Clock;
 import java.util.Collection;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.ferrohsm.audit.log.AuditLog;
+import org.ferrohsm.audit.log.Hold;
 import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.audit.log.LeaseKey;
 import org.ferrohsm.audit.log.UsageLeases;
@@ -261,9 +260,11 @@ public final class Gate {
     }
 
     /** What waits because the store has another history. */
-public Hold hold() { return audit.hold(); }
+    public Hold hold() {
+        return audit.hold();
+    }
 
-StateGuard states() {
+    StateGuard states() {
         return states;
     }
 

@@ -254,10 +254,10 @@ public final class ObjectKeeper {
         Function<HsmObject, AuditEvent.Builder> event = object -> event(session, AuditAction.OBJECT_CREATE, -1, object);
         Optional<ObjectApproval> needed = guard.approval(session, AuditAction.OBJECT_CREATE, null, objects);
         needed.ifPresentOrElse(
-                        approval -> approval.perform(tx -> objects.stream()
-                                .map(object -> writer.insert(tx, access.keys(), event.apply(object), object))
-                                .toList()),
-                        () -> writer.insertEach(access.keys(), event, objects));
+                approval -> approval.perform(tx -> objects.stream()
+                        .map(object -> writer.insert(tx, access.keys(), event.apply(object), object))
+                        .toList()),
+                () -> writer.insertEach(access.keys(), event, objects));
         gate.backups().saveOrWithdraw(session, objects, needed.isPresent());
     }
 
@@ -418,6 +418,8 @@ public final class ObjectKeeper {
         return new ObjectRef(object.id(), object.onToken(), object.isPrivate());
     }
 
-/** A copy would keep the rights that another history of the store has taken from its original. */
-void requireNotHeld(Session session, HsmObject key) { gate.states().requireNotHeld(session, key, null); }
+    /** A copy would keep the rights that another history of the store has taken from its original. */
+    void requireNotHeld(Session session, HsmObject key) {
+        gate.states().requireNotHeld(session, key, null);
+    }
 }

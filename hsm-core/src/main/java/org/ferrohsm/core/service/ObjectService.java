@@ -105,7 +105,8 @@ public final class ObjectService {
     /** A copy for the caller to store and close. */
     public HsmObject copied(Session session, long handle, Template template) {
         HsmObject original = session.access().open(handle, Fault.OBJECT_HANDLE_INVALID);
-        keeper.rights().requireCopyable(session, original); keeper.requireNotHeld(session, original);
+        keeper.rights().requireCopyable(session, original);
+        keeper.requireNotHeld(session, original);
         keeper.requireUsable(session, original);
         AttributeSet attributes =
                 resolver.copy(original.attributes(), template, session.access().role() == Role.SO);

@@ -2,12 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.service;
 
-import org.ferrohsm.audit.log.Hold;
-
 import java.time.Clock;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
+import org.ferrohsm.audit.log.Hold;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.ActivePolicy;
@@ -52,7 +51,8 @@ final class StateGuard {
     @Nullable
     KeyState admit(Session session, PolicyEnforcer.Use use, long stamp, boolean mayRecover) {
         UUID token = session.access().token();
-        requireNotHeld(session, use.key(), use.other()); HsmObject wrapped = use.other();
+        requireNotHeld(session, use.key(), use.other());
+        HsmObject wrapped = use.other();
         if (wrapped != null) {
             KeyState state = states.of(token, wrapped, stamp).state();
             if (!state.allowsExport()) {
@@ -84,7 +84,8 @@ final class StateGuard {
 
     /** Refuses to continue a use that was admitted at {@code stamp}, if its key has lost the right to it since. */
     void requireStill(Session session, PolicyEnforcer.Use use, long stamp, boolean isRecovery) {
-        gate.rights().requireStill(session, use); requireNotHeld(session, use.key(), use.other());
+        gate.rights().requireStill(session, use);
+        requireNotHeld(session, use.key(), use.other());
         long now = stamp(session);
         if (now != stamp) {
             admit(session, use.withKey(session.access().newest(use.key())), now, isRecovery);
@@ -92,16 +93,22 @@ final class StateGuard {
     }
 
     /** Refuses the keys that another history of the store has restricted, and every copy of them. */
-void requireNotHeld(Session session, HsmObject key, @Nullable HsmObject wrapped) {
- Hold hold = gate.hold();
- if (hold.isNone()) { return; }
- for (UUID id : hold.stoppedKeys(session.access().token())) {
-  HsmObject stopped = session.access().load(id);
-  if (stopped != null && stopped.holdsSecret() && (stopped.hasValueOf(key) || (wrapped != null && stopped.hasValueOf(wrapped)))) { throw hold.refusal(); }
- }
-}
+    void requireNotHeld(Session session, HsmObject key, @Nullable HsmObject wrapped) {
+        Hold hold = gate.hold();
+        if (hold.isNone()) {
+            return;
+        }
+        for (UUID id : hold.stoppedKeys(session.access().token())) {
+            HsmObject stopped = session.access().load(id);
+            if (stopped != null
+                    && stopped.holdsSecret()
+                    && (stopped.hasValueOf(key) || (wrapped != null && stopped.hasValueOf(wrapped)))) {
+                throw hold.refusal();
+            }
+        }
+    }
 
-/** What the key's state and dates would say to an operation. */
+    /** What the key's state and dates would say to an operation. */
     StateRules.Permission permission(Session session, HsmObject key, GovernedOperation operation, long mechanism) {
         KeyState state = states.of(session.access().token(), key).state();
         if (operation == GovernedOperation.FETCH) {

@@ -28,12 +28,14 @@ public final class EntryMerge {
         this.bindings = bindings;
         this.onlyRestricts = onlyRestricts;
         for (String name : sides.entryNames()) {
-            EntryKind.of(token, name).filter(kind -> kind.trust() == EntryKind.Trust.DECIDES).ifPresent(kind -> {
-                Sides.Choice choice = sides.choose(name);
-                if (choice != Sides.Choice.KEEP) {
-                    plan(kind, name, choice == Sides.Choice.TAKE);
-                }
-            });
+            EntryKind.of(token, name)
+                    .filter(kind -> kind.trust() == EntryKind.Trust.DECIDES)
+                    .ifPresent(kind -> {
+                        Sides.Choice choice = sides.choose(name);
+                        if (choice != Sides.Choice.KEEP) {
+                            plan(kind, name, choice == Sides.Choice.TAKE);
+                        }
+                    });
         }
     }
 
@@ -41,19 +43,22 @@ public final class EntryMerge {
         byte[] ours = sides.ours().entry(token, name).orElse(null);
         byte[] theirs = sides.theirs().entry(token, name).orElse(null);
         String id = name.substring(name.lastIndexOf('/') + 1);
-        Consumer<StoreWriter> take = theirs == null ? tx -> tx.removeEntry(token, name) : tx -> tx.putEntry(token, name, theirs);
+        Consumer<StoreWriter> take =
+                theirs == null ? tx -> tx.removeEntry(token, name) : tx -> tx.putEntry(token, name, theirs);
         switch (kind) {
-            case KEY_BINDING -> writes.add(tx -> bindings.merge(tx, sides.theirs(), token, id, isOnlyTheirs && !onlyRestricts));
+            case KEY_BINDING ->
+                writes.add(tx -> bindings.merge(tx, sides.theirs(), token, id, isOnlyTheirs && !onlyRestricts));
             case ENCRYPTION_COUNT -> takeIf(Arrays.compareUnsigned(theirs, ours) > 0, take);
             // Another mark only ends logins, and a job that both have run is this history's.
             case LOGIN_MARK -> takeIf(theirs != null, take);
             case JOBS, OPENPGP_EXPIRIES -> takeIf(isOnlyTheirs, take);
             case KEY_STATE_STAMP, OLD_COUNT -> {}
-            case DESTROYED_KEY -> writes.add(tx -> {
-                if (tx.objectVersion(token, UUID.fromString(id)).isPresent() == (theirs == null)) {
-                    take.accept(tx);
-                }
-            });
+            case DESTROYED_KEY ->
+                writes.add(tx -> {
+                    if (tx.objectVersion(token, UUID.fromString(id)).isPresent() == (theirs == null)) {
+                        take.accept(tx);
+                    }
+                });
             default -> {
                 // These describe a key, which stays if the other history has destroyed it.
                 boolean isOfKey = kind == EntryKind.OPENPGP || kind == EntryKind.KEY_RECORD;

@@ -2,13 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.token;
 
-import java.util.List;
-import org.ferrohsm.crypto.object.KeyState;
-
 import java.math.BigInteger;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.UUID;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.ck.Cka;
@@ -38,7 +36,7 @@ import org.ferrohsm.store.entry.StoreEntry;
 public final class KeyBindings {
 
     private static final int NAME = 16;
-private static final List<KeyState> STRICTER = List.of(KeyState.RETIRED, KeyState.SUSPENDED, KeyState.COMPROMISED);
+    private static final List<KeyState> STRICTER = List.of(KeyState.RETIRED, KeyState.SUSPENDED, KeyState.COMPROMISED);
 
     private final RootKey root;
     private final Sealer sealer;
@@ -74,22 +72,31 @@ private static final List<KeyState> STRICTER = List.of(KeyState.RETIRED, KeyStat
     }
 
     /**
- * Adds what binds a value in another history, and gives it the stricter of both states.
- *
- * @param mayLoosen whether only the other history has changed it, so that its state counts in any case
- */
-void merge(StoreWriter tx, StoreReader other, UUID token, String valueName, boolean mayLoosen) {
- StoreEntry<AttributeSet> entry = EntryKind.KEY_BINDING.in(token, valueName).as(ObjectCodec.attributes(token));
- AttributeSet ours = entry.get(tx, sealer).orElse(AttributeSet.EMPTY);
- AttributeSet theirs = entry.get(other, sealer).orElse(ours);
- AttributeSet.Builder both = mayLoosen ? ours.toBuilder().putAll(theirs) : theirs.toBuilder().putAll(ours);
- if (theirs.contains(Cka.CKA_TRUSTED) && !theirs.flag(Cka.CKA_TRUSTED)) { both.put(Cka.CKA_TRUSTED, false); }
- KeyStatus here = KeyStatus.ofValue(ours);
- KeyStatus there = KeyStatus.ofValue(theirs);
- KeyStatus stricter = STRICTER.indexOf(there.state()) > STRICTER.indexOf(here.state()) ? there : here;
- // The state must be newer than those in the key's rows, which can come from either history.
- entry.put(tx, sealer, mayLoosen || here.equals(there) ? both.build() : here.orNewer(there).next(stricter.state(), 0).appliedTo(both.build()));
-}
+     * Adds what binds a value in another history, and gives it the stricter of both states.
+     *
+     * @param mayLoosen whether only the other history has changed it, so that its state counts in any case
+     */
+    void merge(StoreWriter tx, StoreReader other, UUID token, String valueName, boolean mayLoosen) {
+        StoreEntry<AttributeSet> entry =
+                EntryKind.KEY_BINDING.in(token, valueName).as(ObjectCodec.attributes(token));
+        AttributeSet ours = entry.get(tx, sealer).orElse(AttributeSet.EMPTY);
+        AttributeSet theirs = entry.get(other, sealer).orElse(ours);
+        AttributeSet.Builder both =
+                mayLoosen ? ours.toBuilder().putAll(theirs) : theirs.toBuilder().putAll(ours);
+        if (theirs.contains(Cka.CKA_TRUSTED) && !theirs.flag(Cka.CKA_TRUSTED)) {
+            both.put(Cka.CKA_TRUSTED, false);
+        }
+        KeyStatus here = KeyStatus.ofValue(ours);
+        KeyStatus there = KeyStatus.ofValue(theirs);
+        KeyStatus stricter = STRICTER.indexOf(there.state()) > STRICTER.indexOf(here.state()) ? there : here;
+        // The state must be newer than those in the key's rows, which can come from either history.
+        entry.put(
+                tx,
+                sealer,
+                mayLoosen || here.equals(there)
+                        ? both.build()
+                        : here.orNewer(there).next(stricter.state(), 0).appliedTo(both.build()));
+    }
 
     /** Fails with DEVICE_ERROR unless the entry with this {@link #valueName} opens. */
     public void check(StoreReader tx, UUID token, String value) {
@@ -98,7 +105,8 @@ void merge(StoreWriter tx, StoreReader other, UUID token, String valueName, bool
 
     /** Replaces a damaged entry. It may have stopped the value or withdrawn its trust, so the new one does both. */
     public void replaceDamaged(StoreWriter tx, UUID token, String value, long now) {
-        AttributeSet untrusted = AttributeSet.EMPTY.toBuilder().put(Cka.CKA_TRUSTED, false).build();
+        AttributeSet untrusted =
+                AttributeSet.EMPTY.toBuilder().put(Cka.CKA_TRUSTED, false).build();
         entry(token, value).put(tx, sealer, new KeyStatus(KeyState.SUSPENDED, now).appliedTo(untrusted));
         EntryKind.KEY_STATE_STAMP.in(token).as(EntryCodec.NUMBER).put(tx, now | 1);
     }

@@ -97,16 +97,16 @@ public final class KeySaving {
 
     private void note(StoreWriter tx, UUID token, UUID key, boolean isSecret, String client, String label) {
         UnsavedNote note = new UnsavedNote(
-                        key,
-                        token,
-                        tx.lastAudit().orElse(NOTHING) + 1,
-                        clock.millis(),
-                        waits(),
-                        isSecret,
-                        client,
-                        client.isEmpty() ? "" : label.substring(0, Math.min(label.length(), LONGEST_LABEL)),
-                        UnsavedNote.NONE,
-                        UnsavedNote.NONE);
+                key,
+                token,
+                tx.lastAudit().orElse(NOTHING) + 1,
+                clock.millis(),
+                waits(),
+                isSecret,
+                client,
+                client.isEmpty() ? "" : label.substring(0, Math.min(label.length(), LONGEST_LABEL)),
+                UnsavedNote.NONE,
+                UnsavedNote.NONE);
         UnsavedKeys.add(tx, note);
         if (note.isHeld()) {
             ownHeld.put(key, note);

@@ -11,7 +11,6 @@ import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.crypto.object.HsmObject;
-import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.crypto.object.KeyStatus;
 import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.store.api.StoreReader;
@@ -118,9 +117,11 @@ public final class KeyStates {
                 bindings.put(tx, token, key, status.appliedTo(binding));
             }
         }
-        changed(tx, token); }
+        changed(tx, token);
+    }
 
-/** Makes all processes read the states of a token's keys again. */
-public void changed(StoreWriter tx, UUID token) { EntryKind.KEY_STATE_STAMP.in(token).as(EntryCodec.NUMBER).put(tx, random.nextLong() | 1);
+    /** Makes all processes read the states of a token's keys again. */
+    public void changed(StoreWriter tx, UUID token) {
+        EntryKind.KEY_STATE_STAMP.in(token).as(EntryCodec.NUMBER).put(tx, random.nextLong() | 1);
     }
 }

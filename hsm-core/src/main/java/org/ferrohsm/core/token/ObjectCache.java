@@ -51,7 +51,8 @@ final class ObjectCache {
     private final BiFunction<UUID, UUID, Optional<ObjectRow>> rows;
     private final ObjectSealer sealer;
     private final ConcurrentHashMap<UUID, Opened> opened = new ConcurrentHashMap<>();
-    private final AtomicBoolean sweeping = new AtomicBoolean(); private volatile int rewinds;
+    private final AtomicBoolean sweeping = new AtomicBoolean();
+    private volatile int rewinds;
 
     /** {@code rows} gives the row of an object by the ids of both. */
     ObjectCache(Transactions store, BiFunction<UUID, UUID, Optional<ObjectRow>> rows, ObjectSealer sealer) {
@@ -67,7 +68,11 @@ final class ObjectCache {
      */
     @Nullable
     HsmObject get(UUID id, TokenKeys keys) {
-        long revision = store.revision(); if (rewinds != store.rewinds()) { clear(); rewinds = store.rewinds(); }
+        long revision = store.revision();
+        if (rewinds != store.rewinds()) {
+            clear();
+            rewinds = store.rewinds();
+        }
         Opened known = opened.get(id);
         if (known != null && known.goodAt == revision) {
             if (!known.wanted) {

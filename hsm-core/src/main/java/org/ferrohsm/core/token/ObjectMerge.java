@@ -41,13 +41,17 @@ public final class ObjectMerge {
         Set<UUID> ids = new LinkedHashSet<>();
         sides.theirs().forEachObject(token, row -> ids.add(row.id()));
         sides.ours().forEachObject(token, row -> ids.add(row.id()));
-        List<UUID> ours = ids.stream().filter(id -> choose(sides.swapped(), id) != Sides.Choice.KEEP).toList();
-        hasOwnAdditions = ours.stream().anyMatch(id -> sides.theirs().objectVersion(token, id).isEmpty());
+        List<UUID> ours = ids.stream()
+                .filter(id -> choose(sides.swapped(), id) != Sides.Choice.KEEP)
+                .toList();
+        hasOwnAdditions = ours.stream()
+                .anyMatch(id -> sides.theirs().objectVersion(token, id).isEmpty());
         Set<ByteBuffer> contested = ours.stream().flatMap(this::labels).collect(Collectors.toSet());
         for (UUID id : ids) {
             Sides.Choice choice = choose(sides, id);
             if (choice != Sides.Choice.KEEP) {
-                (choice == Sides.Choice.TAKE && !takesNone && labels(id).noneMatch(contested::contains) ? taken : left).add(id);
+                (choice == Sides.Choice.TAKE && !takesNone && labels(id).noneMatch(contested::contains) ? taken : left)
+                        .add(id);
             }
         }
     }
@@ -69,9 +73,9 @@ public final class ObjectMerge {
 
     private Stream<ByteBuffer> labels(UUID id) {
         return Stream.concat(Stream.of(sides.ours(), sides.theirs()), sides.base().stream())
-            .flatMap(tx -> tx.object(token, id).stream())
-            .flatMap(row -> Stream.ofNullable(row.indexes().get(IndexColumn.LABEL)))
-            .map(ByteBuffer::wrap);
+                .flatMap(tx -> tx.object(token, id).stream())
+                .flatMap(row -> Stream.ofNullable(row.indexes().get(IndexColumn.LABEL)))
+                .map(ByteBuffer::wrap);
     }
 
     /** The objects whose changes in the other history are not taken. */
@@ -86,7 +90,9 @@ public final class ObjectMerge {
 
     /** Whether the other history has destroyed a key, which only a user can move to the trash instead. */
     public boolean needsLogin() {
-        return taken.stream().anyMatch(id -> sides.theirs().objectVersion(token, id).isEmpty() && EntryKind.DESTROYED_KEY.in(token, id).exists(sides.theirs()));
+        return taken.stream()
+                .anyMatch(id -> sides.theirs().objectVersion(token, id).isEmpty()
+                        && EntryKind.DESTROYED_KEY.in(token, id).exists(sides.theirs()));
     }
 
     /** Writes the rows. The caller has to record the token's new state root. */
@@ -100,7 +106,8 @@ public final class ObjectMerge {
             } else if (after != null) {
                 // A store lets a version grow only by one.
                 for (long version = before.version() + 1; version < after.version(); version++) {
-                    tx.updateObject(new ObjectRow(token, id, version, after.isPrivate(), after.sealed(), after.indexes()));
+                    tx.updateObject(
+                            new ObjectRow(token, id, version, after.isPrivate(), after.sealed(), after.indexes()));
                 }
                 tx.updateObject(after);
                 stateRoot.changed(tx, before, after);
@@ -122,7 +129,8 @@ public final class ObjectMerge {
         if (!key.isKey() || SharedKey.is(key.attributes())) {
             return false;
         }
-        try (HsmObject trashed = key.changed(key.ownStatus().next(KeyState.TRASHED, now).appliedTo(key.attributes()))) {
+        try (HsmObject trashed =
+                key.changed(key.ownStatus().next(KeyState.TRASHED, now).appliedTo(key.attributes()))) {
             login.writer().update(tx, login.keys(), AuditEvent.of(AuditAction.RESUME), trashed);
         }
         return true;

@@ -54,7 +54,9 @@ public record SafeSeals(List<String> fingerprints, long keys, long millis) {
         }
         // A new root key can give a seal another fingerprint, but what opens the seal stays the same.
         List<String> fingerprints = safe.stream()
-                .map(slot -> before.version() == after.version() ? slot : after.slot(slot.name()).orElse(slot))
+                .map(slot -> before.version() == after.version()
+                        ? slot
+                        : after.slot(slot.name()).orElse(slot))
                 .map(SealSlot::fingerprint)
                 .toList();
         ENTRY.put(tx, new SafeSeals(fingerprints, 0, 0));
@@ -64,7 +66,8 @@ public record SafeSeals(List<String> fingerprints, long keys, long millis) {
     public static void verified(StoreWriter tx, SealSlot seal) {
         ENTRY.get(tx)
                 .filter(known -> !known.has(seal))
-                .map(known -> Stream.concat(known.fingerprints.stream(), Stream.of(seal.fingerprint())).toList())
+                .map(known -> Stream.concat(known.fingerprints.stream(), Stream.of(seal.fingerprint()))
+                        .toList())
                 .ifPresent(all -> ENTRY.put(tx, new SafeSeals(all, 0, 0)));
     }
 

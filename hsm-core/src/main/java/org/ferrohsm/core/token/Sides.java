@@ -36,7 +36,9 @@ public record Sides(UUID token, StoreReader ours, StoreReader theirs, Optional<S
             return Choice.KEEP;
         }
         byte[] our = row.apply(ours).orElse(null);
-        return Arrays.equals(our, their) ? Choice.KEEP : base.isPresent() && Arrays.equals(our, before) ? Choice.TAKE : Choice.CONFLICT;
+        return Arrays.equals(our, their)
+                ? Choice.KEEP
+                : base.isPresent() && Arrays.equals(our, before) ? Choice.TAKE : Choice.CONFLICT;
     }
 
     /** The same with this history in the place of the other, which tells what this one has changed. */

@@ -181,21 +181,26 @@ public final class Slots {
     }
 
     /** Whether a token of another history can have its slot and its label here. */
-public boolean hasRoomFor(StoreReader tx, TokenRow row) {
- String label = TokenDescription.open(row, root).label();
- return tx.tokens().stream().noneMatch(other -> other.slot() == row.slot() || (!label.isEmpty() && description(tx, other.id()).label().equals(label)));
-}
+    public boolean hasRoomFor(StoreReader tx, TokenRow row) {
+        String label = TokenDescription.open(row, root).label();
+        return tx.tokens().stream()
+                .noneMatch(other -> other.slot() == row.slot()
+                        || (!label.isEmpty()
+                                && description(tx, other.id()).label().equals(label)));
+    }
 
-/** Adds a token of another history with all its rows. */
-public void copy(StoreWriter tx, StoreReader other, TokenRow row) {
- putFree(tx, (int) Math.max(free(tx, tx.tokens()), row.slot()) + 1);
- tx.insertToken(row);
- other.entryNames(row.id()).forEach(name -> tx.putEntry(row.id(), name, other.entry(row.id(), name).orElseThrow()));
- other.forEachObject(row.id(), tx::insertObject);
- EntryKind.TERM_INDEX.removeAll(tx, row.id());
-}
+    /** Adds a token of another history with all its rows. */
+    public void copy(StoreWriter tx, StoreReader other, TokenRow row) {
+        putFree(tx, (int) Math.max(free(tx, tx.tokens()), row.slot()) + 1);
+        tx.insertToken(row);
+        other.entryNames(row.id())
+                .forEach(name ->
+                        tx.putEntry(row.id(), name, other.entry(row.id(), name).orElseThrow()));
+        other.forEachObject(row.id(), tx::insertObject);
+        EntryKind.TERM_INDEX.removeAll(tx, row.id());
+    }
 
-/** Removes a token with all that it has. The free slot moves on, because that is how every process learns of a new listing. */
+    /** Removes a token with all that it has. The free slot moves on, because that is how every process learns of a new listing. */
     public void remove(StoreWriter tx, TokenDescription token) {
         putFree(tx, (int) free(tx, tx.tokens()) + 1);
         tx.deleteToken(token.id());

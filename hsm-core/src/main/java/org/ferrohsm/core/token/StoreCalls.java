@@ -116,6 +116,8 @@ abstract class StoreCalls {
         }
     }
 
-/** See {@link TokenStore#rewinds}. */
-int rewinds() { return store.rewinds(); }
+    /** See {@link TokenStore#rewinds}. */
+    int rewinds() {
+        return store.rewinds();
+    }
 }

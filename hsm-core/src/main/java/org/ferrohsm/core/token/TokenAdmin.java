@@ -224,7 +224,12 @@ public final class TokenAdmin {
      */
     public SecretBytes unlock(
             Actor actor, Quota user, TokenDescription token, Holder holder, SecretBytes pin, AuditAction action) {
-        return unlock(actor, token, new PinGuard.Try(token.id(), holder, user, false, audit::requireAppendable, tx -> {}), pin, action);
+        return unlock(
+                actor,
+                token,
+                new PinGuard.Try(token.id(), holder, user, false, audit::requireAppendable, tx -> {}),
+                pin,
+                action);
     }
 
     /** Like {@link #unlock}, for a login, whose success is recorded too. It may use a remembered PIN, and costs two commits. */
@@ -232,7 +237,8 @@ public final class TokenAdmin {
         boolean mayRemember =
                 holder.role() == Role.USER && token.initialisation().profile() != Profile.STRICT;
         AuditEvent success = event(actor, token, holder, AuditAction.LOGIN).build();
-        PinGuard.Try wanted = new PinGuard.Try(token.id(), holder, user, mayRemember, audit::requireAppendable, tx -> audit.append(tx, success));
+        PinGuard.Try wanted = new PinGuard.Try(
+                token.id(), holder, user, mayRemember, audit::requireAppendable, tx -> audit.append(tx, success));
         return unlock(actor, token, wanted, pin, AuditAction.LOGIN);
     }
 

@@ -49,9 +49,11 @@ public record KeyStatus(KeyState state, long since) {
     }
 
     /** The newer of both. A salvage or another history can give a value a newer state, which must not undo its end. */
-public KeyStatus orNewer(KeyStatus other) {
- boolean isFinal = state == KeyState.COMPROMISED || (state == KeyState.RETIRED && other.state != KeyState.COMPROMISED);
- return other.since <= since ? this : isFinal ? new KeyStatus(state, other.since) : other; }
+    public KeyStatus orNewer(KeyStatus other) {
+        boolean isFinal =
+                state == KeyState.COMPROMISED || (state == KeyState.RETIRED && other.state != KeyState.COMPROMISED);
+        return other.since <= since ? this : isFinal ? new KeyStatus(state, other.since) : other;
+    }
 
     /** The attributes with this status. */
     public AttributeSet appliedTo(AttributeSet key) {

@@ -2,9 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.admin;
 
-import org.ferrohsm.core.fault.Fault;
-
 import java.util.List;
+import org.ferrohsm.core.fault.Fault;
 
 /**
  * Another history of a store, and what {@code store resume} would do with it.
@@ -17,7 +16,14 @@ import java.util.List;
  * @param logins the slots whose user PIN is needed to take it
  * @param canBeTaken whether any of it can be taken
  */
-public record OtherHistory(String id, List<String> summary, List<String> theirs, List<String> ours, List<String> obstacles, List<Long> logins, boolean canBeTaken) {
+public record OtherHistory(
+        String id,
+        List<String> summary,
+        List<String> theirs,
+        List<String> ours,
+        List<String> obstacles,
+        List<Long> logins,
+        boolean canBeTaken) {
     /** What is done with it. */
     public enum Choice {
         /** All its changes are taken. That fails if there is an obstacle. */
@@ -26,9 +32,16 @@ public record OtherHistory(String id, List<String> summary, List<String> theirs,
         TAKE_PART,
         SET_ASIDE;
 
-/** Fails unless this can be done with such a history. */
-public void requirePossible(boolean canBeTaken, List<String> obstacles) {
- if (this != SET_ASIDE && !canBeTaken) { throw Fault.ACTION_PROHIBITED.because("nothing of the other history can be taken. To go on without it, run `ferrohsm store resume --set-aside`"); }
- if (this == TAKE && !obstacles.isEmpty()) { throw Fault.ACTION_PROHIBITED.because("a part of the other history cannot be taken. To take the rest, run `ferrohsm store resume --partly`"); }
-} }
+        /** Fails unless this can be done with such a history. */
+        public void requirePossible(boolean canBeTaken, List<String> obstacles) {
+            if (this != SET_ASIDE && !canBeTaken) {
+                throw Fault.ACTION_PROHIBITED.because(
+                        "nothing of the other history can be taken. To go on without it, run `ferrohsm store resume --set-aside`");
+            }
+            if (this == TAKE && !obstacles.isEmpty()) {
+                throw Fault.ACTION_PROHIBITED.because(
+                        "a part of the other history cannot be taken. To take the rest, run `ferrohsm store resume --partly`");
+            }
+        }
+    }
 }

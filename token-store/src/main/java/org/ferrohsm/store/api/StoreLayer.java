@@ -96,9 +96,18 @@ public abstract class StoreLayer implements TokenStore {
         raw.close();
     }
 
-@Override public boolean isMarkedLost() { return raw.isMarkedLost(); }
+    @Override
+    public boolean isMarkedLost() {
+        return raw.isMarkedLost();
+    }
 
-@Override public void markLost(boolean isLost) { raw.markLost(isLost); }
+    @Override
+    public void markLost(boolean isLost) {
+        raw.markLost(isLost);
+    }
 
-@Override public int rewinds() { return raw.rewinds(); }
+    @Override
+    public int rewinds() {
+        return raw.rewinds();
+    }
 }

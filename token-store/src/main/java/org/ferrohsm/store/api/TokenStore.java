@@ -134,15 +134,19 @@ public interface TokenStore extends AutoCloseable {
     }
 
     /** Whether a node has marked a shared store as having lost commits. Nodes of release 1.1.0 and earlier refuse such a store. */
-default boolean isMarkedLost() { return false; }
+    default boolean isMarkedLost() {
+        return false;
+    }
 
-/** Sets or removes that mark. Not to be called inside a transaction. */
-default void markLost(boolean isLost) {}
+    /** Sets or removes that mark. Not to be called inside a transaction. */
+    default void markLost(boolean isLost) {}
 
-/** How often this process has accepted an earlier state of the store, after which an object's version can be used again. */
-default int rewinds() { return 0; }
+    /** How often this process has accepted an earlier state of the store, after which an object's version can be used again. */
+    default int rewinds() {
+        return 0;
+    }
 
-/** Where the store is, for messages: {@code sqlite:/path}, {@code memory}. */
+    /** Where the store is, for messages: {@code sqlite:/path}, {@code memory}. */
     String location();
 
     /**

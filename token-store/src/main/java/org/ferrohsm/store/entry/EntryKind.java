@@ -139,8 +139,8 @@ public enum EntryKind {
     LAST_MAINTENANCE(STORE, "audit.backup.maintenance", ADVICE, MAC, WRAPPED, OMITTED, DATA_STREAM),
     KEPT_ARCHIVES(STORE, "audit.backup.archives", ADVICE, MAC, WRAPPED, OMITTED, DATA_STREAM),
     HISTORY_TRACES(STORE, "audit.backup.history.traces", UNRECORDED, MAC, WRAPPED, OMITTED, DATA_STREAM),
-SETTLED_HISTORIES(STORE, "audit.backup.history", UNRECORDED, MAC, WRAPPED, OMITTED, DATA_STREAM),
-PLACE_SETTING(STORE, "audit.backup.*", ADVICE, MAC, WRAPPED, OMITTED, DATA_STREAM);
+    SETTLED_HISTORIES(STORE, "audit.backup.history", UNRECORDED, MAC, WRAPPED, OMITTED, DATA_STREAM),
+    PLACE_SETTING(STORE, "audit.backup.*", ADVICE, MAC, WRAPPED, OMITTED, DATA_STREAM);
 
     /** Whether each token has such entries, or the store as a whole. */
     public enum Scope {

@@ -46,8 +46,11 @@ final class History {
         }
     }
 
-/** Goes on from a commit that does not follow {@code lost}, unless another thread has done so. */
-synchronized void wentBack(Commit lost, Commit head) {
- if (lost.equals(latest)) { revision = new Revision(++revisions, new RowCache()); latest = head; }
-}
+    /** Goes on from a commit that does not follow {@code lost}, unless another thread has done so. */
+    synchronized void wentBack(Commit lost, Commit head) {
+        if (lost.equals(latest)) {
+            revision = new Revision(++revisions, new RowCache());
+            latest = head;
+        }
+    }
 }

@@ -99,7 +99,11 @@ public final class PostgresMaintenance {
         return new Connector(url, "maintenance").connect(Timeouts.BULK, session -> {});
     }
 
-/** See {@link org.ferrohsm.store.Stores#hasTables}. */
-public static boolean hasTables(String url) { PostgresUrl parsed = PostgresUrl.parse(url);
- try (Session session = connect(parsed)) { return Schema.storedFormat(session, parsed) != 0; } }
+    /** See {@link org.ferrohsm.store.Stores#hasTables}. */
+    public static boolean hasTables(String url) {
+        PostgresUrl parsed = PostgresUrl.parse(url);
+        try (Session session = connect(parsed)) {
+            return Schema.storedFormat(session, parsed) != 0;
+        }
+    }
 }

@@ -82,9 +82,11 @@ public final class PostgresStore implements TokenStore {
         return new PostgresStore(PostgresUrl.parse(url), node);
     }
 
-    public static boolean acceptsLoss(String url) { return PostgresUrl.parse(url).acceptsLoss(); }
+    public static boolean acceptsLoss(String url) {
+        return PostgresUrl.parse(url).acceptsLoss();
+    }
 
-@Override
+    @Override
     public long revision() {
         requireOpen();
         StoreReader outer = transaction.current();
@@ -200,11 +202,19 @@ public final class PostgresStore implements TokenStore {
         return readers.use(session -> PostgresMaintenance.olderNodes(session, url));
     }
 
-    @Override public boolean isMarkedLost() { revision(); return primary.isMarkedLost(); }
+    @Override
+    public boolean isMarkedLost() {
+        revision();
+        return primary.isMarkedLost();
+    }
 
-@Override public void markLost(boolean isLost) { requireOpen(); readers.use(session -> primary.markLost(session, isLost)); }
+    @Override
+    public void markLost(boolean isLost) {
+        requireOpen();
+        readers.use(session -> primary.markLost(session, isLost));
+    }
 
-@Override
+    @Override
     public Optional<String> remnants() {
         return Optional.of(
                 "PostgreSQL keeps erased secrets, still encrypted, in its dead rows, write-ahead log, standbys"

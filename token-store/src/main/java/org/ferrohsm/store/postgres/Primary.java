@@ -69,7 +69,8 @@ final class Primary {
     private final Node node;
     private final History history;
     private final Connector connector;
-    private volatile long server; private volatile boolean isMarkedLost;
+    private volatile long server;
+    private volatile boolean isMarkedLost;
     private volatile Lease lease = new Lease(0, 0, 0);
 
     Primary(PostgresUrl url, Node node, History history) {
@@ -139,9 +140,10 @@ final class Primary {
         Commit known = Objects.requireNonNull(history.latest());
         List<Head> heads = query.get();
         Head head = heads.isEmpty() ? null : heads.get(0);
-        long millis = head != null && head.isStill(known, isMarkedLost) && serves(session) && agreesWithClock(head.millis)
-                ? head.millis
-                : state(session, Timeouts.PROBE, STATE).millis;
+        long millis =
+                head != null && head.isStill(known, isMarkedLost) && serves(session) && agreesWithClock(head.millis)
+                        ? head.millis
+                        : state(session, Timeouts.PROBE, STATE).millis;
         Lease held = lease;
         // The clocks of a suspended virtual machine stand still, but the server's does not.
         if (!isValid(held, session) || Math.abs(millis - held.serverMillis) >= Timeouts.LEASE.toMillis()) {
@@ -243,12 +245,20 @@ final class Primary {
         if (known != null && !known.instance().equals(state.head.instance())) {
             throw PostgresFaults.refusal(session.host(), "now has a different store; restart this node to use it");
         }
-        if (known != null && (state.head.number() < known.number() || (state.knownId != known.id() && !known.isForgottenAt(state.head)))) {
- history.wentBack(known, state.head); }
- isMarkedLost = state.lost; }
+        if (known != null
+                && (state.head.number() < known.number()
+                        || (state.knownId != known.id() && !known.isForgottenAt(state.head)))) {
+            history.wentBack(known, state.head);
+        }
+        isMarkedLost = state.lost;
+    }
 
-/** What the server has last said. */
-boolean isMarkedLost() { return isMarkedLost; }
+    /** What the server has last said. */
+    boolean isMarkedLost() {
+        return isMarkedLost;
+    }
 
-long markLost(Session session, boolean isLost) { return commit(session, "UPDATE state SET lost = ? WHERE one RETURNING commits", isLost); }
+    long markLost(Session session, boolean isLost) {
+        return commit(session, "UPDATE state SET lost = ? WHERE one RETURNING commits", isLost);
+    }
 }

@@ -2,15 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.admin.local;
 
-import org.ferrohsm.core.admin.OtherHistory;
-import org.ferrohsm.core.session.Session;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.core.access.ClientCall;
 import org.ferrohsm.core.admin.ClientOperations;
 import org.ferrohsm.core.admin.Maintenance;
+import org.ferrohsm.core.admin.OtherHistory;
 import org.ferrohsm.core.admin.StoreOperations;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.config.ConfigKey;
@@ -18,6 +16,7 @@ import org.ferrohsm.core.config.IneffectiveSetting;
 import org.ferrohsm.core.findings.UnsavedViews;
 import org.ferrohsm.core.maintenance.StagedBackups;
 import org.ferrohsm.core.service.Gate;
+import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.engine.RunningCall;
 
 /** The store that this process has open. */
@@ -101,15 +100,26 @@ record LocalStore(LocalAdministration hsm) implements StoreOperations {
         return hsm.runtime().upkeep().archive(Gate.requester(hsm.application()));
     }
 
-    @Override public Optional<OtherHistory> otherHistory() {
- hsm.application().caller().requireOwner("compare the store with its history");
- return hsm.runtime().resuming().describe(); }
+    @Override
+    public Optional<OtherHistory> otherHistory() {
+        hsm.application().caller().requireOwner("compare the store with its history");
+        return hsm.runtime().resuming().describe();
+    }
 
-@Override public boolean resume(String history, OtherHistory.Choice choice, List<Long> sessions) {
- hsm.application().caller().requireOwner("resume the store");
- hsm.runtime().resuming().resume(Gate.requester(hsm.application()), history, choice, sessions.stream().map(hsm::session).map(Session::access).toList()); return !hsm.runtime().auditLog().hold().isNone(); }
+    @Override
+    public boolean resume(String history, OtherHistory.Choice choice, List<Long> sessions) {
+        hsm.application().caller().requireOwner("resume the store");
+        hsm.runtime()
+                .resuming()
+                .resume(
+                        Gate.requester(hsm.application()),
+                        history,
+                        choice,
+                        sessions.stream().map(hsm::session).map(Session::access).toList());
+        return !hsm.runtime().auditLog().hold().isNone();
+    }
 
-@Override
+    @Override
     public long createBackup() {
         return hsm.asOfficer("create a backup").stagedBackups().create(hsm.application());
     }

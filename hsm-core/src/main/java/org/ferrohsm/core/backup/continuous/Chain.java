@@ -2,15 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.continuous;
 
-import org.ferrohsm.audit.log.LogPoint;
-import org.ferrohsm.core.backup.ChainEnd;
-
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
+import org.ferrohsm.audit.log.LogPoint;
 import org.ferrohsm.audit.tlog.TreeHash;
+import org.ferrohsm.core.backup.ChainEnd;
 import org.ferrohsm.core.backup.ChainFile;
 import org.ferrohsm.store.api.StoreReader;
 
@@ -57,9 +56,15 @@ record Chain(Start start, End end) implements StateEntries.Encodable {
         return start.file.prefix();
     }
 
-    ChainEnd asEnd() { return new ChainEnd(start.file.log() + "/" + start.file.chain(), end.number, new LogPoint(end.records, end.leaf.hex()), true); }
+    ChainEnd asEnd() {
+        return new ChainEnd(
+                start.file.log() + "/" + start.file.chain(),
+                end.number,
+                new LogPoint(end.records, end.leaf.hex()),
+                true);
+    }
 
-boolean isSame(Chain other) {
+    boolean isSame(Chain other) {
         return start.file.equals(other.start.file);
     }
 

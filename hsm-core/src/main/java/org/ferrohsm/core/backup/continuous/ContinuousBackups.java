@@ -2,9 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.continuous;
 
-import java.util.stream.Stream;
-import org.ferrohsm.core.backup.ChainEnd;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,6 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ferrohsm.core.backup.ChainEnd;
 import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.token.Identities;
@@ -26,7 +25,8 @@ import org.ferrohsm.store.api.StoreReader;
  * position is a length of the audit log. Only {@link #isOn} and {@link #hasPlaces} may be called in a transaction.
  */
 public final class ContinuousBackups implements AutoCloseable {
-    private static final Duration TIME_TO_END = Duration.ofSeconds(30); private static final int STEPS_FOR_NEW_CHAIN = 4;
+    private static final Duration TIME_TO_END = Duration.ofSeconds(30);
+    private static final int STEPS_FOR_NEW_CHAIN = 4;
 
     /** How often a waiting thread looks whether another process has sent what it waits for. */
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -45,7 +45,8 @@ public final class ContinuousBackups implements AutoCloseable {
 
     private volatile boolean isRecorded;
     private volatile boolean othersSend;
-    private volatile boolean isStarted; private volatile boolean hasThreads;
+    private volatile boolean isStarted;
+    private volatile boolean hasThreads;
     private volatile Waiter waiter = this::awaitUntil;
     private volatile boolean closed;
 
@@ -70,7 +71,8 @@ public final class ContinuousBackups implements AutoCloseable {
 
     /** Sends in the background from now on. */
     public void start() {
-        connect().forEach(PlaceSender::start); hasThreads = true;
+        connect().forEach(PlaceSender::start);
+        hasThreads = true;
         isStarted = true;
     }
 
@@ -268,7 +270,9 @@ public final class ContinuousBackups implements AutoCloseable {
             chore.load(parts, tx, name).map(FailedChore::text).ifPresent(notices::add);
         }
         if (!state.foreign.isEmpty()) {
-            notices.add("the chain " + state.foreign + " in " + name + " is kept because it has another history of this store, and may have the only copy of a key: see docs/runbooks/history.md");
+            notices.add(
+                    "the chain " + state.foreign + " in " + name
+                            + " is kept because it has another history of this store, and may have the only copy of a key: see docs/runbooks/history.md");
         }
         if (!state.keptForSeals.isEmpty()) {
             notices.add("the chain " + state.keptForSeals + " in " + name + " is kept because earlier seals open it:"
@@ -292,24 +296,39 @@ public final class ContinuousBackups implements AutoCloseable {
     }
 
     /** The chains that this store has written, as each of its entries lists them. */
-public List<List<ChainEnd>> chainsByEntry() {
- return parts.store().read(tx -> names.stream().flatMap(name -> Stream.of(
-   Stream.ofNullable(state(tx, name).chain), new PlaceRows(parts, name, names).earlier(tx).stream().map(PlaceRows.Earlier::chain)))
-  .map(chains -> chains.map(Chain::asEnd).toList()).toList());
-}
+    public List<List<ChainEnd>> chainsByEntry() {
+        return parts.store()
+                .read(tx -> names.stream()
+                        .flatMap(name -> Stream.of(
+                                Stream.ofNullable(state(tx, name).chain),
+                                new PlaceRows(parts, name, names)
+                                        .earlier(tx).stream().map(PlaceRows.Earlier::chain)))
+                        .map(chains -> chains.map(Chain::asEnd).toList())
+                        .toList());
+    }
 
-/** Like {@link #await} for background work, which does not wait for places that are known to fail. */
-public void sendFirst(long position, Duration most) {
- if (!isStarted || closed || senders.stream().allMatch(sender -> sender.problem().isPresent()) || isSaved(position)) { return; }
- if (hasThreads) { await(position, most); return; }
- // The waiter would also run the work that has called this.
- for (PlaceSender sender : senders) {
-  sender.want(position, 0);
-  for (int step = 0; step < STEPS_FOR_NEW_CHAIN && !sender.has(position); step++) { sender.step(Runnable::run); }
- }
-}
+    /** Like {@link #await} for background work, which does not wait for places that are known to fail. */
+    public void sendFirst(long position, Duration most) {
+        if (!isStarted
+                || closed
+                || senders.stream().allMatch(sender -> sender.problem().isPresent())
+                || isSaved(position)) {
+            return;
+        }
+        if (hasThreads) {
+            await(position, most);
+            return;
+        }
+        // The waiter would also run the work that has called this.
+        for (PlaceSender sender : senders) {
+            sender.want(position, 0);
+            for (int step = 0; step < STEPS_FOR_NEW_CHAIN && !sender.has(position); step++) {
+                sender.step(Runnable::run);
+            }
+        }
+    }
 
-/** The places of this process's setting. */
+    /** The places of this process's setting. */
     public List<Place> configured() {
         return senders.stream().map(sender -> sender.place).toList();
     }

@@ -59,7 +59,8 @@ public final class DamageMarks {
                     in.transferTo(OutputStream.nullOutputStream());
                 } else if (!Arrays.equals(
                         previous,
-                        Increment.header(Increment.bytes(in, file.name()), file.name()).previous())) {
+                        Increment.header(Increment.bytes(in, file.name()), file.name())
+                                .previous())) {
                     return false;
                 }
             } catch (HsmException e) {

@@ -40,7 +40,8 @@ record FailedChore(String text, long millis, long pauseMillis) implements StateE
                     .map(last -> Math.min(GROWTH * last.pauseMillis, LONGEST_PAUSE))
                     .orElse(FIRST_PAUSE);
             String kept = text.substring(0, Math.min(text.length(), MOST_CHARS));
-            parts.entries().save(tx, entry(place), new FailedChore(kept, parts.clock().millis(), pause));
+            parts.entries()
+                    .save(tx, entry(place), new FailedChore(kept, parts.clock().millis(), pause));
         }
 
         void succeeded(StoreWriter tx, String place) {

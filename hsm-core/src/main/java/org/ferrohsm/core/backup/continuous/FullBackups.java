@@ -2,10 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.continuous;
 
-import org.ferrohsm.core.backup.ChainEnd;
-import org.ferrohsm.core.backup.Lineage;
-import org.ferrohsm.core.backup.restore.Baseline;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.FilterInputStream;
@@ -28,11 +24,14 @@ import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.core.backup.BackupFile;
+import org.ferrohsm.core.backup.ChainEnd;
 import org.ferrohsm.core.backup.ChainFile;
+import org.ferrohsm.core.backup.Lineage;
 import org.ferrohsm.core.backup.Manifest;
 import org.ferrohsm.core.backup.Progress;
 import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.core.backup.place.PlaceException;
+import org.ferrohsm.core.backup.restore.Baseline;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.seal.RootEntry;
 import org.ferrohsm.crypto.primitive.HostJce;
@@ -86,7 +85,8 @@ final class FullBackups implements AutoCloseable {
             backup = stage(why, progress);
             staged = backup;
         }
-        rows.beginning(backup.chain); place.add(backup.chain.prefix() + Lineage.FILE, backup.lineage);
+        rows.beginning(backup.chain);
+        place.add(backup.chain.prefix() + Lineage.FILE, backup.lineage);
         place.add(backup.chain.file(0).name(), keptOpen(Channels.newInputStream(backup.file.position(0))));
         rows.begun(backup.chain);
         close();
@@ -104,7 +104,8 @@ final class FullBackups implements AutoCloseable {
     private boolean isUsable(Chain offered, @Nullable Chain current) {
         long age = parts.clock().millis() - offered.start().millis();
         return Math.abs(age) < OFFERED.toMillis()
-                && parts.store().read(offered.end()::isIn) && (current == null
+                && parts.store().read(offered.end()::isIn)
+                && (current == null
                         || current.start().millis() < offered.start().millis());
     }
 
@@ -143,11 +144,19 @@ final class FullBackups implements AutoCloseable {
                     StandardOpenOption.DELETE_ON_CLOSE);
             unused = file;
             // This comes first, so that the backup has all that its lineage names.
-Baseline before = parts.histories().get().baseline();
-Chain chain = write(file, why, progress);
-ChainEnd first = chain.asEnd();
-Lineage lineage = new Lineage(first.chain(), parts.node(), chain.start().millis(), first.point(), chain.start().root().bytes(), before.origin(), List.copyOf(before.known().values()));
-Staged backup = new Staged(file, chain, lineage.seal(parts.keys().get().first()));
+            Baseline before = parts.histories().get().baseline();
+            Chain chain = write(file, why, progress);
+            ChainEnd first = chain.asEnd();
+            Lineage lineage = new Lineage(
+                    first.chain(),
+                    parts.node(),
+                    chain.start().millis(),
+                    first.point(),
+                    chain.start().root().bytes(),
+                    before.origin(),
+                    List.copyOf(before.known().values()));
+            Staged backup =
+                    new Staged(file, chain, lineage.seal(parts.keys().get().first()));
             unused = null;
             return backup;
         } catch (IOException | UncheckedIOException e) {

@@ -171,7 +171,9 @@ final class PlaceRows {
     }
 
     void leave(StoreWriter tx, PlaceState state, Chain chain) {
-        state.foreign = chain.prefix(); parts.histories().get().lookSoon(); record(tx, Fault.DATA_INVALID, "another history of this store has continued the chain " + chain.prefix());
+        state.foreign = chain.prefix();
+        parts.histories().get().lookSoon();
+        record(tx, Fault.DATA_INVALID, "another history of this store has continued the chain " + chain.prefix());
     }
 
     void record(StoreWriter tx, Fault fault, String reason) {

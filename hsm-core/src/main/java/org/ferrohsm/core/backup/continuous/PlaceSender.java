@@ -278,7 +278,12 @@ public final class PlaceSender {
             case LIST_CHAIN -> list(view.state) ? action : PlaceAction.GIVE_UP_CHAIN;
             case SEND_INCREMENT -> send(view) ? action : PlaceAction.GIVE_UP_INCREMENT;
             case BEGIN_CHAIN ->
-                worker.beginChain(view.state, plan.whyNewChain().orElseThrow(), plan.isRetentionDue(), isFlushing, longWork)
+                worker.beginChain(
+                                view.state,
+                                plan.whyNewChain().orElseThrow(),
+                                plan.isRetentionDue(),
+                                isFlushing,
+                                longWork)
                         ? action
                         : PlaceAction.AWAIT_LEASE;
             case APPLY_RETENTION ->

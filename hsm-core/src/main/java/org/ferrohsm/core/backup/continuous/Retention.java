@@ -2,9 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.continuous;
 
-import org.ferrohsm.core.backup.ChainEnd;
-import org.ferrohsm.core.backup.Lineage;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,7 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.ferrohsm.audit.record.AuditText;
+import org.ferrohsm.core.backup.ChainEnd;
 import org.ferrohsm.core.backup.ChainFile;
+import org.ferrohsm.core.backup.Lineage;
 import org.ferrohsm.core.backup.continuous.FailedChore.Kind;
 import org.ferrohsm.core.backup.continuous.PlaceRows.Earlier;
 import org.ferrohsm.core.backup.place.Place;
@@ -31,7 +30,6 @@ final class Retention {
     private static final int SPARE_CHAINS = 48;
 
     private static final Duration YOUNG = Duration.ofHours(1);
-
 
     private final SenderParts parts;
     private final Place place;
@@ -124,7 +122,7 @@ final class Retention {
             boolean mayDelete = !tries
                     || ((alwaysTries || !replacesFailedChain(current, now)) && passesTrial(current, now, beforeEach));
             // Taking another history needs the chains from before it.
-clean(mayDelete && parts.audit().hold().isNone() ? due : List.of(), current, hasOldShares, beforeEach);
+            clean(mayDelete && parts.audit().hold().isNone() ? due : List.of(), current, hasOldShares, beforeEach);
             rows.updateWith(current, (tx, state) -> state.failedTrial = mayDelete ? "" : state.failedTrial);
         }
         String kept = keptForSeals;
@@ -154,7 +152,9 @@ clean(mayDelete && parts.audit().hold().isNone() ? due : List.of(), current, has
             } catch (IOException e) {
                 if (hasOldShares.test(old)) {
                     throw new IOException(
-                            "a co-signer's old shares are still in " + old.chain().prefix() + ": " + e.getMessage(), e);
+                            "a co-signer's old shares are still in "
+                                    + old.chain().prefix() + ": " + e.getMessage(),
+                            e);
                 }
                 refusal = e;
             }
@@ -225,8 +225,10 @@ clean(mayDelete && parts.audit().hold().isNone() ? due : List.of(), current, has
     /** Deletes from the end, so what an interruption or a lock leaves is still a chain. */
     private void delete(Chain chain, Runnable beforeEach) throws IOException {
         List<ChainFile> files = files(chain);
-        // A process may have added a file, and ended before it could note that. Only a comparison tells that from a copy's file.
-boolean isForeign = !files.isEmpty() && files.get(0).number() > chain.end().number() && !isOwn(files.get(0));
+        // A process may have added a file, and ended before it could note that. Only a comparison tells that from a
+        // copy's file.
+        boolean isForeign =
+                !files.isEmpty() && files.get(0).number() > chain.end().number() && !isOwn(files.get(0));
         try {
             for (ChainFile file : isForeign ? List.<ChainFile>of() : files) {
                 beforeEach.run();
@@ -250,8 +252,8 @@ boolean isForeign = !files.isEmpty() && files.get(0).number() > chain.end().numb
         });
     }
 
-private boolean isOwn(ChainFile file) {
- ChainEnd known = parts.histories().get().baseline().known().get(file.log() + "/" + file.chain());
- return known != null && known.isOwn() && known.number() >= file.number();
-}
+    private boolean isOwn(ChainFile file) {
+        ChainEnd known = parts.histories().get().baseline().known().get(file.log() + "/" + file.chain());
+        return known != null && known.isOwn() && known.number() >= file.number();
+    }
 }

@@ -28,8 +28,8 @@ public record SealReceipts(SealSlot seal, String request, String receipt) {
     }
 
     private static String name(SealSlot seal, RootKey root, String kind) {
-        byte[] mac = root.mac(
-                Binding.of("ferrohsm seal " + kind), seal.fingerprint().getBytes(StandardCharsets.US_ASCII));
+        byte[] mac =
+                root.mac(Binding.of("ferrohsm seal " + kind), seal.fingerprint().getBytes(StandardCharsets.US_ASCII));
         return FOLDER + HexFormat.of().formatHex(mac, 0, 16) + "." + kind;
     }
 

@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.continuous;
 
-import org.ferrohsm.core.backup.restore.Baseline;
-
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -18,6 +16,7 @@ import org.ferrohsm.audit.log.Checkpoints;
 import org.ferrohsm.core.backup.BackupFile;
 import org.ferrohsm.core.backup.Progress;
 import org.ferrohsm.core.backup.place.Place;
+import org.ferrohsm.core.backup.restore.Baseline;
 import org.ferrohsm.core.seal.RootKeys;
 import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.store.api.StoreReader;
@@ -46,15 +45,17 @@ public record SenderParts(
         Clock clock,
         LongSupplier nanos,
         SecureRandom random,
-        FailureLog failures, String node, Supplier<Histories> histories) {
-/** Knows the store's other histories. */
-public interface Histories {
- /** What a new chain continues. */
- Baseline baseline();
+        FailureLog failures,
+        String node,
+        Supplier<Histories> histories) {
+    /** Knows the store's other histories. */
+    public interface Histories {
+        /** What a new chain continues. */
+        Baseline baseline();
 
- /** Says that another store has continued one of this one's chains. */
- void lookSoon();
-}
+        /** Says that another store has continued one of this one's chains. */
+        void lookSoon();
+    }
 
     /** Checks the rows of a snapshot against the log, and writes a backup of them without its manifest. */
     @FunctionalInterface

@@ -37,7 +37,8 @@ final class UsedPlaces {
         return tx.audit(0, FIRST_RECORDS).stream()
                 .flatMap(row -> AuditRecord.of(row).stream())
                 .map(AuditRecord::event)
-                .anyMatch(event -> event.is(AuditAction.RESTORE) && event.number("increments").isPresent());
+                .anyMatch(event -> event.is(AuditAction.RESTORE)
+                        && event.number("increments").isPresent());
     }
 
     private static StoreEntry<byte[]> any() {

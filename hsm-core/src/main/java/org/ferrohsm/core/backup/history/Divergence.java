@@ -2,10 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.history;
 
-import java.util.stream.Stream;
-
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.ferrohsm.audit.log.Hold;
 import org.ferrohsm.audit.log.LogPoint;
 import org.ferrohsm.audit.record.AuditRecord;
@@ -29,32 +28,49 @@ public record Divergence(List<Explained> explained, List<Trace> unknown, List<St
     }
 
     /** The points of the traces that only a person can settle. */
-Stream<LogPoint> waiting() { return Stream.concat(unknown.stream().map(Trace::point), open().stream().flatMap(each -> each.traces.stream())); }
+    Stream<LogPoint> waiting() {
+        return Stream.concat(unknown.stream().map(Trace::point), open().stream().flatMap(each -> each.traces.stream()));
+    }
 
-/** What has to wait. */
+    /** What has to wait. */
     Hold hold() {
         List<Branch> open = open().stream().map(Explained::branch).toList();
-        Optional<String> unread = unknown.stream().map(Trace::sentence).findFirst().or(() -> open.stream()
-            .filter(branch -> !branch.isComplete() && branch.relation() == Baseline.Relation.SAME).map(Divergence::sentence).findFirst());
+        Optional<String> unread = unknown.stream()
+                .map(Trace::sentence)
+                .findFirst()
+                .or(() -> open.stream()
+                        .filter(branch -> !branch.isComplete() && branch.relation() == Baseline.Relation.SAME)
+                        .map(Divergence::sentence)
+                        .findFirst());
         if (!olderNodes.isEmpty()) {
             return Hold.ofAll(unread.orElse("the store has another history") + ", and the node " + olderNodes.get(0)
-                + " is too old to go on after that: stop it, and upgrade it");
+                    + " is too old to go on after that: stop it, and upgrade it");
         }
         if (unread.isPresent()) {
             return Hold.ofAll(unread.get());
         }
-        return open.isEmpty() ? Hold.NONE
-            : Hold.of(sentence(open.get(0)), open.stream().flatMap(branch -> branch.changes().stream()).map(AuditRecord::event).toList());
+        return open.isEmpty()
+                ? Hold.NONE
+                : Hold.of(
+                        sentence(open.get(0)),
+                        open.stream()
+                                .flatMap(branch -> branch.changes().stream())
+                                .map(AuditRecord::event)
+                                .toList());
     }
 
     /** What has happened, for anybody. It names no key and no path. */
     public static String sentence(Branch branch) {
         return switch (branch.relation()) {
-            case SAME -> "a place of backup.to has " + (branch.isComplete() ? "changes" : "only some of the records") + " that this store lacks, written by " + branch.writer()
-                + ": an older copy of the store has been put back, or two copies are in use";
-            case REPLACED -> "the store that a restore has replaced by this one has made changes since, on " + branch.writer();
-            case REPLACEMENT -> "a restore has replaced this store by another, which has run on " + branch.writer()
-                + ": switch this machine off, unless that was only a test";
+            case SAME ->
+                "a place of backup.to has " + (branch.isComplete() ? "changes" : "only some of the records")
+                        + " that this store lacks, written by " + branch.writer()
+                        + ": an older copy of the store has been put back, or two copies are in use";
+            case REPLACED ->
+                "the store that a restore has replaced by this one has made changes since, on " + branch.writer();
+            case REPLACEMENT ->
+                "a restore has replaced this store by another, which has run on " + branch.writer()
+                        + ": switch this machine off, unless that was only a test";
         };
     }
 }

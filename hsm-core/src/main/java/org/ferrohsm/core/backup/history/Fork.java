@@ -17,7 +17,8 @@ import org.ferrohsm.core.backup.continuous.StateEntries;
  *
  * @param writer who wrote its end, and when; empty if its records were not known
  */
-public record Fork(UUID log, long from, LogPoint end, LogFork.Outcome outcome, String writer, long millis) implements StateEntries.Encodable {
+public record Fork(UUID log, long from, LogPoint end, LogFork.Outcome outcome, String writer, long millis)
+        implements StateEntries.Encodable {
     public boolean isKnown() {
         return !writer.isEmpty();
     }
@@ -27,7 +28,8 @@ public record Fork(UUID log, long from, LogPoint end, LogFork.Outcome outcome, S
         return isKnown() ? event.detail("written-by", writer) : event;
     }
 
-    @Override public void write(DataOutput out) throws IOException {
+    @Override
+    public void write(DataOutput out) throws IOException {
         out.write(RecordFields.bytes(log));
         out.writeLong(from);
         end.write(out);
@@ -37,6 +39,12 @@ public record Fork(UUID log, long from, LogPoint end, LogFork.Outcome outcome, S
     }
 
     static Fork read(DataInput in) throws IOException {
-        return new Fork(new UUID(in.readLong(), in.readLong()), in.readLong(), LogPoint.read(in), LogFork.Outcome.valueOf(in.readUTF()), in.readUTF(), in.readLong());
+        return new Fork(
+                new UUID(in.readLong(), in.readLong()),
+                in.readLong(),
+                LogPoint.read(in),
+                LogFork.Outcome.valueOf(in.readUTF()),
+                in.readUTF(),
+                in.readLong());
     }
 }

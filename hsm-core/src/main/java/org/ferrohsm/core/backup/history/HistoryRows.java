@@ -2,16 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.history;
 
-import java.util.function.Supplier;
-import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.token.Transactions;
-import org.ferrohsm.store.api.StoreException;
-
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.log.AuditLog;
@@ -26,8 +22,11 @@ import org.ferrohsm.core.backup.continuous.ContinuousBackups;
 import org.ferrohsm.core.backup.continuous.StateEntries;
 import org.ferrohsm.core.backup.restore.Baseline;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.store.api.AuditRow;
+import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
@@ -36,8 +35,10 @@ final class HistoryRows {
     /** A restore writes a few records for each token, and then names the old log. */
     private static final int PAGE = 64;
 
-    private static final Set<String> OF_RESTORE = Stream.of(AuditAction.LOG_CREATE, AuditAction.RESTORE, AuditAction.APPROVAL_REQUEST, AuditAction.ENTRY_STATE)
-        .map(AuditAction::name).collect(Collectors.toUnmodifiableSet());
+    private static final Set<String> OF_RESTORE = Stream.of(
+                    AuditAction.LOG_CREATE, AuditAction.RESTORE, AuditAction.APPROVAL_REQUEST, AuditAction.ENTRY_STATE)
+            .map(AuditAction::name)
+            .collect(Collectors.toUnmodifiableSet());
 
     private final UncheckedStore store;
     private final AuditLog audit;
@@ -59,28 +60,45 @@ final class HistoryRows {
     Loaded load() {
         Settled stored = store.read(this::stored);
         Settled valid = isProved(stored.head()) ? stored : Settled.NOTHING;
-        return new Loaded(stored.head(), valid.origin().isPresent() ? valid : valid.with(valid.head(), origin(), List.of(), any -> true, List.of()));
+        return new Loaded(
+                stored.head(),
+                valid.origin().isPresent()
+                        ? valid
+                        : valid.with(valid.head(), origin(), List.of(), any -> true, List.of()));
     }
 
     Settled stored(StoreReader tx) {
-        return unlessDamaged(() -> entries.load(tx, Settled.ENTRY).orElse(Settled.NOTHING), Settled.NOTHING); }
+        return unlessDamaged(() -> entries.load(tx, Settled.ENTRY).orElse(Settled.NOTHING), Settled.NOTHING);
+    }
 
-/** After a rotation of the root key, reading a damaged entry fails. That must not keep the places from being compared. */
-private static <T> T unlessDamaged(Supplier<T> reading, T otherwise) {
- try { return reading.get(); } catch (StoreException | HsmException e) {
-  if ((e instanceof HsmException known && Transactions.isDamagedRow(known)) || Stream.of(e, e.getCause()).anyMatch(cause -> cause instanceof StoreException store && store.kind() == StoreException.Kind.DAMAGED)) { return otherwise; }
-  throw e; }
-}
+    /** After a rotation of the root key, reading a damaged entry fails. That must not keep the places from being compared. */
+    private static <T> T unlessDamaged(Supplier<T> reading, T otherwise) {
+        try {
+            return reading.get();
+        } catch (StoreException | HsmException e) {
+            if ((e instanceof HsmException known && Transactions.isDamagedRow(known))
+                    || Stream.of(e, e.getCause())
+                            .anyMatch(cause -> cause instanceof StoreException store
+                                    && store.kind() == StoreException.Kind.DAMAGED)) {
+                return otherwise;
+            }
+            throw e;
+        }
+    }
 
-    boolean isCurrent(StoreReader tx, Loaded loaded) { return stored(tx).head().equals(loaded.stored); }
+    boolean isCurrent(StoreReader tx, Loaded loaded) {
+        return stored(tx).head().equals(loaded.stored);
+    }
 
-/** Fails if another process has changed the entry since it was loaded. */
+    /** Fails if another process has changed the entry since it was loaded. */
     void save(StoreWriter tx, Loaded before, Settled after) {
         if (!isCurrent(tx, before)) {
             throw Fault.FUNCTION_FAILED.because("another node has just dealt with the store's history: try again");
         }
         entries.save(tx, Settled.ENTRY, after);
-        if (!after.forks().equals(before.settled.forks()) || !after.excused().equals(before.settled.excused())) { traces(tx).without(after.excused(), after.head().count()).save(entries, tx); }
+        if (!after.forks().equals(before.settled.forks()) || !after.excused().equals(before.settled.excused())) {
+            traces(tx).without(after.excused(), after.head().count()).save(entries, tx);
+        }
     }
 
     SharedTraces traces(StoreReader tx) {
@@ -88,30 +106,48 @@ private static <T> T unlessDamaged(Supplier<T> reading, T otherwise) {
     }
 
     /** A node of release 1.1.0 knows no traces, but refuses a store that is marked. */
-void share(Collection<Trace> traces) { store.write(tx -> traces(tx).with(traces).save(entries, tx)); store.raw().markLost(true); }
+    void share(Collection<Trace> traces) {
+        store.write(tx -> traces(tx).with(traces).save(entries, tx));
+        store.raw().markLost(true);
+    }
 
-/**
- * Runs a transaction that settles traces. If they are the last, the mark goes first, because one without traces stops all keys.
- *
- * @param settled their points, where {@link LogPoint#START} stands for such a mark
- */
-void settling(Collection<LogPoint> settled, Runnable transaction) {
- List<LogPoint> shared = store.read(this::traces).traces().stream().map(Trace::point).toList();
- boolean unmarks = settled.containsAll(shared.isEmpty() ? List.of(LogPoint.START) : shared) && store.raw().isMarkedLost();
- if (unmarks && !shared.isEmpty()) { store.raw().markLost(false); }
- try { transaction.run(); } catch (RuntimeException e) { if (unmarks) { store.raw().markLost(true); } throw e; }
- if (unmarks) { store.raw().markLost(!store.read(this::traces).traces().isEmpty()); }
-}
+    /**
+     * Runs a transaction that settles traces. If they are the last, the mark goes first, because one without traces stops all keys.
+     *
+     * @param settled their points, where {@link LogPoint#START} stands for such a mark
+     */
+    void settling(Collection<LogPoint> settled, Runnable transaction) {
+        List<LogPoint> shared =
+                store.read(this::traces).traces().stream().map(Trace::point).toList();
+        boolean unmarks = settled.containsAll(shared.isEmpty() ? List.of(LogPoint.START) : shared)
+                && store.raw().isMarkedLost();
+        if (unmarks && !shared.isEmpty()) {
+            store.raw().markLost(false);
+        }
+        try {
+            transaction.run();
+        } catch (RuntimeException e) {
+            if (unmarks) {
+                store.raw().markLost(true);
+            }
+            throw e;
+        }
+        if (unmarks) {
+            store.raw().markLost(!store.read(this::traces).traces().isEmpty());
+        }
+    }
 
     private Optional<RestoredFrom> origin() {
         for (long from = 0; backups.isOn(); from += PAGE) {
             long first = from;
             List<AuditRow> page = store.read(tx -> tx.audit(first, PAGE));
             for (AuditRow row : page) {
-                Optional<AuditRecord> record = AuditRecord.of(row).filter(each -> OF_RESTORE.contains(each.event().operation()));
+                Optional<AuditRecord> record = AuditRecord.of(row)
+                        .filter(each -> OF_RESTORE.contains(each.event().operation()));
                 Optional<RestoredFrom> origin = record.flatMap(RestoredFrom::of);
                 if (record.isEmpty() || origin.isPresent()) {
-                    return origin.filter(any -> history.has(LogPoint.of(row.seq() + 1, TreeHash.leaf(row.record()))) == LogHistory.Presence.YES);
+                    return origin.filter(any -> history.has(LogPoint.of(row.seq() + 1, TreeHash.leaf(row.record())))
+                            == LogHistory.Presence.YES);
                 }
             }
             if (page.size() < PAGE) {
@@ -125,11 +161,23 @@ void settling(Collection<LogPoint> settled, Runnable transaction) {
     Baseline baseline() {
         Settled settled = load().settled;
         Stream<ChainEnd> sent = unlessDamaged(backups::chainsByEntry, List.<List<ChainEnd>>of()).stream()
-            .filter(ends -> ends.stream().map(ChainEnd::point).max(Comparator.comparingLong(LogPoint::count)).filter(this::isProved).isPresent())
-            .flatMap(List::stream);
-        return new Baseline(audit.id(), history::has, settled.origin(), ChainEnd.byChain(Stream.concat(settled.chains().stream(), sent)), settled.ends(), Set.copyOf(settled.copies()));
+                .filter(ends -> ends.stream()
+                        .map(ChainEnd::point)
+                        .max(Comparator.comparingLong(LogPoint::count))
+                        .filter(this::isProved)
+                        .isPresent())
+                .flatMap(List::stream);
+        return new Baseline(
+                audit.id(),
+                history::has,
+                settled.origin(),
+                ChainEnd.byChain(Stream.concat(settled.chains().stream(), sent)),
+                settled.ends(),
+                Set.copyOf(settled.copies()));
     }
 
-/** Damage does not count, because whoever has rewound the store can also remove the record that would show it. */
-private boolean isProved(LogPoint point) { return !history.has(point).mayDiffer(); }
+    /** Damage does not count, because whoever has rewound the store can also remove the record that would show it. */
+    private boolean isProved(LogPoint point) {
+        return !history.has(point).mayDiffer();
+    }
 }

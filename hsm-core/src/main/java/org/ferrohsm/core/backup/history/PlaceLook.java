@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.history;
 
-import org.ferrohsm.store.api.StoreException;
-
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +11,7 @@ import org.ferrohsm.audit.failure.FailureLog;
 import org.ferrohsm.core.backup.place.PlaceException;
 import org.ferrohsm.core.backup.restore.Baseline;
 import org.ferrohsm.core.backup.restore.HistoryReader;
+import org.ferrohsm.store.api.StoreException;
 
 /** Reads one place in a thread of its own, so that a place that hangs delays nothing else. It keeps the last result. */
 final class PlaceLook {
@@ -23,7 +22,9 @@ final class PlaceLook {
     private final Runnable onEnd;
     private CompletableFuture<?> running = CompletableFuture.completedFuture(true);
     private CompletableFuture<?> next = running;
-    private volatile boolean hasRead; private volatile boolean isBlind; private volatile HistoryReader.Found found = HistoryReader.Found.nothing();
+    private volatile boolean hasRead;
+    private volatile boolean isBlind;
+    private volatile HistoryReader.Found found = HistoryReader.Found.nothing();
     private volatile Optional<String> problem = Optional.of("it has not answered yet");
 
     PlaceLook(HistoryReader reader, Executor executor, FailureLog failures, Runnable onEnd) {
@@ -46,14 +47,17 @@ final class PlaceLook {
         String work = "comparing the store with " + reader.place().name();
         try {
             found = reader.read(baseline.get(), depth.get());
-            problem = Optional.empty(); hasRead = true; isBlind = false;
+            problem = Optional.empty();
+            hasRead = true;
+            isBlind = false;
             failures.succeeded(work);
         } catch (PlaceException e) {
             isBlind = false;
-// The place's sender reports that.
+            // The place's sender reports that.
             problem = Optional.of(String.valueOf(e.getMessage()));
         } catch (IOException | RuntimeException | Error e) {
-            problem = Optional.of(failures.failed(work, e)); isBlind = !hasRead && (e instanceof StoreException || e.getCause() instanceof StoreException);
+            problem = Optional.of(failures.failed(work, e));
+            isBlind = !hasRead && (e instanceof StoreException || e.getCause() instanceof StoreException);
         } finally {
             onEnd.run();
         }
@@ -68,6 +72,8 @@ final class PlaceLook {
         return problem;
     }
 
-/** Whether the place has never been read because the store fails. */
-boolean isBlind() { return isBlind; }
+    /** Whether the place has never been read because the store fails. */
+    boolean isBlind() {
+        return isBlind;
+    }
 }

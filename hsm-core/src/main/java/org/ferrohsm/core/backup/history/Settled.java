@@ -2,12 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.history;
 
-import java.time.Instant;
-import org.ferrohsm.audit.record.LogFork;
-
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.log.LogPoint;
+import org.ferrohsm.audit.record.LogFork;
 import org.ferrohsm.core.backup.ChainEnd;
 import org.ferrohsm.core.backup.RestoredFrom;
 import org.ferrohsm.core.backup.continuous.StateEntries;
@@ -31,37 +30,72 @@ import org.ferrohsm.store.entry.StoreEntry;
  * @param excused the points of the last traces that belong to those histories
  * @param copies the logs of restored stores that have been set aside
  */
-record Settled(LogPoint head, Optional<RestoredFrom> origin, List<ChainEnd> chains, List<Fork> forks, List<LogPoint> excused, List<UUID> copies) implements StateEntries.Encodable {
-    static final Settled NOTHING = new Settled(LogPoint.START, Optional.empty(), List.of(), List.of(), List.of(), List.of());
+record Settled(
+        LogPoint head,
+        Optional<RestoredFrom> origin,
+        List<ChainEnd> chains,
+        List<Fork> forks,
+        List<LogPoint> excused,
+        List<UUID> copies)
+        implements StateEntries.Encodable {
+    static final Settled NOTHING =
+            new Settled(LogPoint.START, Optional.empty(), List.of(), List.of(), List.of(), List.of());
 
-    static final StoreEntry<Settled> ENTRY = EntryKind.SETTLED_HISTORIES.inStore().as(StateEntries.codec(settled -> settled, Settled::read));
+    static final StoreEntry<Settled> ENTRY =
+            EntryKind.SETTLED_HISTORIES.inStore().as(StateEntries.codec(settled -> settled, Settled::read));
 
     private static final int MOST_FORKS = 128;
     private static final int MOST_CHAINS = 1024;
     private static final int MOST_EXCUSED = 2048;
 
     /**
- * Whether a trace has been settled. An anchor shows only some checkpoints at a time, so a person's decision also covers those in the
- * range of that history that were signed before it.
- */
-boolean excuses(UUID log, LogPoint trace, Instant signed) {
- return excused.contains(trace) || forks.stream().anyMatch(fork -> fork.outcome() != LogFork.Outcome.USES && fork.log().equals(log)
-  && fork.from() < trace.count() && trace.count() <= fork.end().count() && signed.getEpochSecond() < fork.millis() / 1000);
-}
+     * Whether a trace has been settled. An anchor shows only some checkpoints at a time, so a person's decision also covers those in the
+     * range of that history that were signed before it.
+     */
+    boolean excuses(UUID log, LogPoint trace, Instant signed) {
+        return excused.contains(trace)
+                || forks.stream()
+                        .anyMatch(fork -> fork.outcome() != LogFork.Outcome.USES
+                                && fork.log().equals(log)
+                                && fork.from() < trace.count()
+                                && trace.count() <= fork.end().count()
+                                && signed.getEpochSecond() < fork.millis() / 1000);
+    }
 
-/** The ends of the histories whose records were known. */
+    /** The ends of the histories whose records were known. */
     List<LogPoint> ends() {
-        return Stream.concat(forks.stream().filter(Fork::isKnown).map(Fork::end), chains.stream().filter(end -> !end.isOwn()).map(ChainEnd::point)).toList();
+        return Stream.concat(
+                        forks.stream().filter(Fork::isKnown).map(Fork::end),
+                        chains.stream().filter(end -> !end.isOwn()).map(ChainEnd::point))
+                .toList();
     }
 
     /** {@code isListed} says whether a chain may still be in a place. */
-    Settled with(LogPoint now, Optional<RestoredFrom> restored, Collection<ChainEnd> more, Predicate<String> isListed, Collection<LogPoint> traces) {
-        Stream<ChainEnd> all = ChainEnd.byChain(Stream.concat(more.stream(), chains.stream())).values().stream().filter(end -> isListed.test(end.chain()));
-        return new Settled(now, restored, last(all, MOST_CHAINS), forks, last(Stream.concat(excused.stream(), traces.stream()).distinct(), MOST_EXCUSED), copies);
+    Settled with(
+            LogPoint now,
+            Optional<RestoredFrom> restored,
+            Collection<ChainEnd> more,
+            Predicate<String> isListed,
+            Collection<LogPoint> traces) {
+        Stream<ChainEnd> all = ChainEnd.byChain(Stream.concat(more.stream(), chains.stream())).values().stream()
+                .filter(end -> isListed.test(end.chain()));
+        return new Settled(
+                now,
+                restored,
+                last(all, MOST_CHAINS),
+                forks,
+                last(Stream.concat(excused.stream(), traces.stream()).distinct(), MOST_EXCUSED),
+                copies);
     }
 
     Settled with(Fork fork, Optional<UUID> copy) {
-        return new Settled(head, origin, chains, last(Stream.concat(forks.stream(), Stream.of(fork)), MOST_FORKS), excused, Stream.concat(copies.stream(), copy.stream()).toList());
+        return new Settled(
+                head,
+                origin,
+                chains,
+                last(Stream.concat(forks.stream(), Stream.of(fork)), MOST_FORKS),
+                excused,
+                Stream.concat(copies.stream(), copy.stream()).toList());
     }
 
     private static <T> List<T> last(Stream<T> items, int most) {
@@ -69,17 +103,33 @@ boolean excuses(UUID log, LogPoint trace, Instant signed) {
         return all.subList(Math.max(0, all.size() - most), all.size());
     }
 
-    @Override public void write(DataOutput out) throws IOException {
+    @Override
+    public void write(DataOutput out) throws IOException {
         head.write(out);
         RestoredFrom.write(out, origin);
-        StateEntries.write(out, chains.stream().<StateEntries.Encodable>map(end -> end::write).toList());
+        StateEntries.write(
+                out,
+                chains.stream().<StateEntries.Encodable>map(end -> end::write).toList());
         StateEntries.write(out, forks);
-        StateEntries.write(out, excused.stream().<StateEntries.Encodable>map(point -> point::write).toList());
-        StateEntries.write(out, copies.stream().<StateEntries.Encodable>map(log -> to -> to.write(RecordFields.bytes(log))).toList());
+        StateEntries.write(
+                out,
+                excused.stream()
+                        .<StateEntries.Encodable>map(point -> point::write)
+                        .toList());
+        StateEntries.write(
+                out,
+                copies.stream()
+                        .<StateEntries.Encodable>map(log -> to -> to.write(RecordFields.bytes(log)))
+                        .toList());
     }
 
     private static Settled read(DataInput in) throws IOException {
-        return new Settled(LogPoint.read(in), RestoredFrom.read(in), StateEntries.list(in, ChainEnd::read), StateEntries.list(in, Fork::read),
-            StateEntries.list(in, LogPoint::read), StateEntries.list(in, from -> new UUID(from.readLong(), from.readLong())));
+        return new Settled(
+                LogPoint.read(in),
+                RestoredFrom.read(in),
+                StateEntries.list(in, ChainEnd::read),
+                StateEntries.list(in, Fork::read),
+                StateEntries.list(in, LogPoint::read),
+                StateEntries.list(in, from -> new UUID(from.readLong(), from.readLong())));
     }
 }

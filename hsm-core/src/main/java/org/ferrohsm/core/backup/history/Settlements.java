@@ -19,67 +19,127 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.store.api.StoreWriter;
 
 /** Records that other histories have been settled. {@code signedAt} says when the checkpoints among the traces were signed. */
-record Settlements(SenderParts parts, LogHistory history, HistoryRows rows, List<PlaceLook> looks, Map<LogPoint, Instant> signedAt) {
-/** See {@link HistoryWatch#settle}. */
-void byPerson(Optional<Divergence.Explained> other, List<Trace> unknown, LogFork.Outcome outcome, Actor actor, Consumer<Consumer<StoreWriter>> transaction) {
-Optional<Branch> branch = other.map(Divergence.Explained::branch);
-HistoryRows.Loaded loaded = rows.load();
-        if (branch.filter(open -> !open.knowing(loaded.settled().ends()).since().equals(open.since())).isPresent()) {
+record Settlements(
+        SenderParts parts,
+        LogHistory history,
+        HistoryRows rows,
+        List<PlaceLook> looks,
+        Map<LogPoint, Instant> signedAt) {
+    /** See {@link HistoryWatch#settle}. */
+    void byPerson(
+            Optional<Divergence.Explained> other,
+            List<Trace> unknown,
+            LogFork.Outcome outcome,
+            Actor actor,
+            Consumer<Consumer<StoreWriter>> transaction) {
+        Optional<Branch> branch = other.map(Divergence.Explained::branch);
+        HistoryRows.Loaded loaded = rows.load();
+        if (branch.filter(open -> !open.knowing(loaded.settled().ends()).since().equals(open.since()))
+                .isPresent()) {
             throw Fault.FUNCTION_FAILED.because("another command has just dealt with this history: look again");
         }
         List<Divergence.Explained> settled = other.stream().toList();
-        List<Fork> forks = Stream.concat(branch.stream().map(open -> fork(open, outcome)),
-            unknown.stream().limit(1).map(last -> new Fork(parts.audit().id(), 0, last.point(), LogFork.Outcome.ASIDE, "", parts.clock().millis()))).toList();
-        rows.settling(points(settled, unknown), () -> transaction.accept(tx -> {
-            Settled after = loaded.settled();
-            for (Fork fork : forks) {
-                parts.audit().append(tx, fork.event().actor(actor).build());
-                after = after.with(fork, branch.filter(open -> open.relation() == Baseline.Relation.REPLACEMENT).map(Branch::log));
-            }
-            rows.save(tx, loaded, accounting(after, history.head(tx), settled, unknown)); }));
-        }
+        List<Fork> forks = Stream.concat(
+                        branch.stream().map(open -> fork(open, outcome)),
+                        unknown.stream()
+                                .limit(1)
+                                .map(last -> new Fork(
+                                        parts.audit().id(),
+                                        0,
+                                        last.point(),
+                                        LogFork.Outcome.ASIDE,
+                                        "",
+                                        parts.clock().millis())))
+                .toList();
+        rows.settling(
+                points(settled, unknown),
+                () -> transaction.accept(tx -> {
+                    Settled after = loaded.settled();
+                    for (Fork fork : forks) {
+                        parts.audit().append(tx, fork.event().actor(actor).build());
+                        after = after.with(
+                                fork,
+                                branch.filter(open -> open.relation() == Baseline.Relation.REPLACEMENT)
+                                        .map(Branch::log));
+                    }
+                    rows.save(tx, loaded, accounting(after, history.head(tx), settled, unknown));
+                }));
+    }
 
-/** Settles the branches that have only uses, and notes the chains that need not be read again. */
-void ofUses(HistoryRows.Loaded loaded, Divergence found) {
-        List<Divergence.Explained> harmless = found.explained().stream().filter(each -> !each.branch().isOpen()).toList();
-        Settled before = loaded.settled(); List<Fork> forks = harmless.stream().flatMap(each -> recordOf(each, before).stream()).toList();
-        if (!forks.isEmpty() || !accounting(before, before.head(), harmless, List.of()).equals(before)
+    /** Settles the branches that have only uses, and notes the chains that need not be read again. */
+    void ofUses(HistoryRows.Loaded loaded, Divergence found) {
+        List<Divergence.Explained> harmless = found.explained().stream()
+                .filter(each -> !each.branch().isOpen())
+                .toList();
+        Settled before = loaded.settled();
+        List<Fork> forks = harmless.stream()
+                .flatMap(each -> recordOf(each, before).stream())
+                .toList();
+        if (!forks.isEmpty()
+                || !accounting(before, before.head(), harmless, List.of()).equals(before)
                 || (before.origin().isPresent() && before.head().equals(LogPoint.START))) {
-            rows.settling(points(harmless, List.of()), () -> parts.store().write(tx -> { if (!rows.isCurrent(tx, loaded)) {
-// Another node was faster, and the next look sees what is left.
-return false; }
-                Settled after = before;
-                for (Fork fork : forks) {
-                    parts.audit().append(tx, fork.event().build());
-                    after = after.with(fork, Optional.empty());
-                }
-                rows.save(tx, loaded, accounting(after, history.head(tx), harmless, List.of()));
-                return true;
-            }));
+            rows.settling(
+                    points(harmless, List.of()),
+                    () -> parts.store().write(tx -> {
+                        if (!rows.isCurrent(tx, loaded)) {
+                            // Another node was faster, and the next look sees what is left.
+                            return false;
+                        }
+                        Settled after = before;
+                        for (Fork fork : forks) {
+                            parts.audit().append(tx, fork.event().build());
+                            after = after.with(fork, Optional.empty());
+                        }
+                        rows.save(tx, loaded, accounting(after, history.head(tx), harmless, List.of()));
+                        return true;
+                    }));
         }
     }
 
     /** An auditor excuses no checkpoint that was signed long after its fork's record, so a late one needs that record again. */
-private Optional<Fork> recordOf(Divergence.Explained harmless, Settled before) {
- Branch branch = harmless.branch();
- if (!branch.isSettled()) { return Optional.of(fork(branch, LogFork.Outcome.USES)); }
- return before.forks().stream().filter(fork -> fork.end().equals(branch.end())).reduce((earlier, later) -> later)
-  .filter(fork -> harmless.traces().stream().map(point -> signedAt.getOrDefault(point, Instant.MIN)).anyMatch(Instant.ofEpochMilli(fork.millis())::isBefore))
-  .map(fork -> fork(branch, fork.outcome()));
-}
+    private Optional<Fork> recordOf(Divergence.Explained harmless, Settled before) {
+        Branch branch = harmless.branch();
+        if (!branch.isSettled()) {
+            return Optional.of(fork(branch, LogFork.Outcome.USES));
+        }
+        return before.forks().stream()
+                .filter(fork -> fork.end().equals(branch.end()))
+                .reduce((earlier, later) -> later)
+                .filter(fork -> harmless.traces().stream()
+                        .map(point -> signedAt.getOrDefault(point, Instant.MIN))
+                        .anyMatch(Instant.ofEpochMilli(fork.millis())::isBefore))
+                .map(fork -> fork(branch, fork.outcome()));
+    }
 
-private Fork fork(Branch branch, LogFork.Outcome outcome) {
-        return new Fork(branch.log(), branch.from().count(), branch.end(), outcome, branch.writer(), parts.clock().millis());
+    private Fork fork(Branch branch, LogFork.Outcome outcome) {
+        return new Fork(
+                branch.log(),
+                branch.from().count(),
+                branch.end(),
+                outcome,
+                branch.writer(),
+                parts.clock().millis());
     }
 
     private Settled accounting(Settled before, LogPoint head, List<Divergence.Explained> settled, List<Trace> unknown) {
-        boolean hasAll = !looks.isEmpty() && looks.stream().allMatch(look -> look.problem().isEmpty());
-        return before.with(head, before.origin(),
-            Stream.concat(settled.stream().flatMap(each -> each.branch().chains().stream()), looks.stream().flatMap(look -> look.found().own().stream())).toList(),
-            chain -> !hasAll || looks.stream().anyMatch(look -> look.found().listed().contains(chain)),
-            points(settled, unknown)); }
+        boolean hasAll = !looks.isEmpty()
+                && looks.stream().allMatch(look -> look.problem().isEmpty());
+        return before.with(
+                head,
+                before.origin(),
+                Stream.concat(
+                                settled.stream().flatMap(each -> each.branch().chains().stream()),
+                                looks.stream().flatMap(look -> look.found().own().stream()))
+                        .toList(),
+                chain -> !hasAll
+                        || looks.stream().anyMatch(look -> look.found().listed().contains(chain)),
+                points(settled, unknown));
+    }
 
-private static List<LogPoint> points(List<Divergence.Explained> settled, List<Trace> unknown) {
- return Stream.concat(settled.stream().flatMap(each -> each.traces().stream()), unknown.stream().map(Trace::point)).toList(); }
-
+    private static List<LogPoint> points(List<Divergence.Explained> settled, List<Trace> unknown) {
+        return Stream.concat(
+                        settled.stream().flatMap(each -> each.traces().stream()),
+                        unknown.stream().map(Trace::point))
+                .toList();
+    }
 }

@@ -24,8 +24,10 @@ record SharedTraces(List<Trace> traces, long settledAt) implements StateEntries.
     static final SharedTraces NONE = new SharedTraces(List.of(), 0);
 
     private static final int MOST = 64;
-    private static final StoreEntry<SharedTraces> ENTRY = EntryKind.HISTORY_TRACES.inStore()
-        .as(StateEntries.codec(shared -> shared, in -> new SharedTraces(StateEntries.list(in, Trace::read), in.readLong())));
+    private static final StoreEntry<SharedTraces> ENTRY = EntryKind.HISTORY_TRACES
+            .inStore()
+            .as(StateEntries.codec(
+                    shared -> shared, in -> new SharedTraces(StateEntries.list(in, Trace::read), in.readLong())));
 
     static SharedTraces load(StateEntries entries, StoreReader tx) {
         return entries.load(tx, ENTRY).orElse(NONE);
@@ -38,18 +40,28 @@ record SharedTraces(List<Trace> traces, long settledAt) implements StateEntries.
 
     /** Whether there is room for a trace that it lacks. */
     boolean needs(Trace trace) {
-        return traces.size() < MOST && traces.stream().noneMatch(known -> known.point().equals(trace.point()));
+        return traces.size() < MOST
+                && traces.stream().noneMatch(known -> known.point().equals(trace.point()));
     }
 
     SharedTraces with(Collection<Trace> more) {
-        return new SharedTraces(Stream.concat(traces.stream(), more.stream().filter(this::needs)).limit(MOST).toList(), settledAt);
+        return new SharedTraces(
+                Stream.concat(traces.stream(), more.stream().filter(this::needs))
+                        .limit(MOST)
+                        .toList(),
+                settledAt);
     }
 
     SharedTraces without(Collection<LogPoint> settled, long records) {
-        return new SharedTraces(traces.stream().filter(trace -> !settled.contains(trace.point())).toList(), records);
+        return new SharedTraces(
+                traces.stream()
+                        .filter(trace -> !settled.contains(trace.point()))
+                        .toList(),
+                records);
     }
 
-    @Override public void write(DataOutput out) throws IOException {
+    @Override
+    public void write(DataOutput out) throws IOException {
         StateEntries.write(out, traces);
         out.writeLong(settledAt);
     }

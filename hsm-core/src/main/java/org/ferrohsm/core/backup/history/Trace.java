@@ -15,7 +15,8 @@ import org.ferrohsm.core.backup.continuous.StateEntries;
  * @param sentence what has shown it
  */
 public record Trace(LogPoint point, boolean isCheckpoint, String sentence) implements StateEntries.Encodable {
-    @Override public void write(DataOutput out) throws IOException {
+    @Override
+    public void write(DataOutput out) throws IOException {
         point.write(out);
         out.writeBoolean(isCheckpoint);
         out.writeUTF(sentence);

@@ -37,8 +37,8 @@ final class Bucket {
     private static final Duration LIMIT = Duration.ofSeconds(10);
     private static final int SLOWEST_BYTES_PER_SECOND = 64 << 10;
 
-    private static final Pattern AWS_HOST =
-            Pattern.compile("(?:.*\\.)?s3[.-](?:.*\\.)?([a-z]{2}(?:-[a-z]+)+-\\d+)\\.(?:vpce\\.)?amazonaws\\.com(?:\\.cn)?");
+    private static final Pattern AWS_HOST = Pattern.compile(
+            "(?:.*\\.)?s3[.-](?:.*\\.)?([a-z]{2}(?:-[a-z]+)+-\\d+)\\.(?:vpce\\.)?amazonaws\\.com(?:\\.cn)?");
 
     /** The errors with a status of 400 or 409 after which a request should be repeated. */
     private static final Set<String> TRANSIENT =
@@ -96,7 +96,8 @@ final class Bucket {
                 byte[] md5 = settings.engines().digest("MD5").digest(body);
                 all.put("content-md5", Base64.getEncoder().encodeToString(md5));
             }
-            return retries.send(() -> sender.send(method, uri, sign(method, uri, all, body), body, limit), Bucket::isTransient);
+            return retries.send(
+                    () -> sender.send(method, uri, sign(method, uri, all, body), body, limit), Bucket::isTransient);
         } catch (IOException | HsmException e) {
             if (e instanceof HsmException) {
                 keys = null;
@@ -110,7 +111,9 @@ final class Bucket {
     private static boolean isTransient(HttpAnswer answer) {
         return answer.isTransient()
                 || (answer.status() / 100 == 4
-                        && text(body(answer), "Code").filter(TRANSIENT::contains).isPresent());
+                        && text(body(answer), "Code")
+                                .filter(TRANSIENT::contains)
+                                .isPresent());
     }
 
     /** The region that an address of AWS names. It accepts no signature for another. */

@@ -79,8 +79,11 @@ public final class BucketPlace implements Place {
     @Override
     public List<Item> list(String prefix) throws PlaceException {
         List<Item> items = new ArrayList<>();
-        eachPage("", prefix, xml -> Bucket.elements(xml, "Contents")
-                .forEach(found -> item(found, prefix).ifPresent(items::add)));
+        eachPage(
+                "",
+                prefix,
+                xml -> Bucket.elements(xml, "Contents")
+                        .forEach(found -> item(found, prefix).ifPresent(items::add)));
         items.sort(Comparator.comparing(Item::name));
         return items;
     }
@@ -88,20 +91,23 @@ public final class BucketPlace implements Place {
     @Override
     public List<String> folders(String prefix) throws PlaceException {
         List<String> paths = new ArrayList<>();
-        eachPage("delimiter=%2F&", prefix, xml -> {
-            Bucket.elements(xml, "CommonPrefixes")
-                    .forEach(found -> Bucket.text(found, "Prefix").ifPresent(paths::add));
-            // A server that ignores the delimiter lists the files instead.
-            Bucket.elements(xml, "Contents")
-                    .forEach(found -> Bucket.text(found, "Key").ifPresent(paths::add));
-        });
+        eachPage(
+                "delimiter=%2F&",
+                prefix, xml -> {
+                    Bucket.elements(xml, "CommonPrefixes")
+                            .forEach(found -> Bucket.text(found, "Prefix").ifPresent(paths::add));
+                    // A server that ignores the delimiter lists the files instead.
+                    Bucket.elements(xml, "Contents")
+                            .forEach(found -> Bucket.text(found, "Key").ifPresent(paths::add));
+                });
         return FileNames.folders(bucket.prefix + prefix, paths.stream());
     }
 
     private void eachPage(String delimiter, String prefix, Consumer<String> reader) throws PlaceException {
         String next = "";
         for (int page = 0; page < MAX_PAGES; page++) {
-            HttpAnswer answer = bucket.get(next + delimiter + "list-type=2&prefix=" + S3Requests.value(bucket.prefix + prefix));
+            HttpAnswer answer =
+                    bucket.get(next + delimiter + "list-type=2&prefix=" + S3Requests.value(bucket.prefix + prefix));
             String xml = Bucket.body(answer);
             if (answer.status() != 200 || !xml.contains("</ListBucketResult>")) {
                 throw bucket.refused("list the files", answer);

@@ -2,15 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.restore;
 
-import java.util.Map;
-import java.util.stream.Stream;
-
 import java.util.Collection;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.ferrohsm.audit.log.LogHistory;
 import org.ferrohsm.audit.log.LogPoint;
 import org.ferrohsm.core.backup.ChainEnd;
@@ -24,8 +23,13 @@ import org.ferrohsm.core.backup.RestoredFrom;
  * @param settled the ends of the other histories that it has taken or set aside
  * @param copies the logs of the restored stores that it has set aside
  */
-public record Baseline(UUID log, Function<LogPoint, LogHistory.Presence> has, Optional<RestoredFrom> origin,
-    NavigableMap<String, ChainEnd> known, Collection<LogPoint> settled, Set<UUID> copies) {
+public record Baseline(
+        UUID log,
+        Function<LogPoint, LogHistory.Presence> has,
+        Optional<RestoredFrom> origin,
+        NavigableMap<String, ChainEnd> known,
+        Collection<LogPoint> settled,
+        Set<UUID> copies) {
     /** How a log is related to this one. */
     public enum Relation {
         SAME,
@@ -36,27 +40,46 @@ public record Baseline(UUID log, Function<LogPoint, LogHistory.Presence> has, Op
     }
 
     /**
- * How the logs of one store are related to this one. Restores order them, and only for two restores of one log does the clock.
- *
- * @param origins for each log that has a lineage, the origin that it names
- */
-Optional<Relation> relationOf(UUID other, Map<UUID, Optional<RestoredFrom>> origins) {
- if (other.equals(log)) { return Optional.of(Relation.SAME); }
- if (leadsTo(origin, other, origins)) { return Optional.of(Relation.REPLACED); }
- return Optional.ofNullable(origins.get(other)).flatMap(its -> its).filter(any -> !copies.contains(other)).map(its ->
-   leadsTo(Optional.of(its), log, origins) || origin.filter(own -> own.millis() >= its.millis()).isEmpty() ? Relation.REPLACEMENT : Relation.REPLACED);
-}
+     * How the logs of one store are related to this one. Restores order them, and only for two restores of one log does the clock.
+     *
+     * @param origins for each log that has a lineage, the origin that it names
+     */
+    Optional<Relation> relationOf(UUID other, Map<UUID, Optional<RestoredFrom>> origins) {
+        if (other.equals(log)) {
+            return Optional.of(Relation.SAME);
+        }
+        if (leadsTo(origin, other, origins)) {
+            return Optional.of(Relation.REPLACED);
+        }
+        return Optional.ofNullable(origins.get(other))
+                .flatMap(its -> its)
+                .filter(any -> !copies.contains(other))
+                .map(its -> leadsTo(Optional.of(its), log, origins)
+                                || origin.filter(own -> own.millis() >= its.millis())
+                                        .isEmpty()
+                        ? Relation.REPLACEMENT
+                        : Relation.REPLACED);
+    }
 
-private static boolean leadsTo(Optional<RestoredFrom> first, UUID ancestor, Map<UUID, Optional<RestoredFrom>> origins) {
- return Stream.iterate(first, Optional::isPresent, from -> origins.getOrDefault(from.orElseThrow().log(), Optional.empty()))
-  .limit(origins.size() + 1L).anyMatch(from -> from.orElseThrow().log().equals(ancestor));
-}
+    private static boolean leadsTo(
+            Optional<RestoredFrom> first, UUID ancestor, Map<UUID, Optional<RestoredFrom>> origins) {
+        return Stream.iterate(
+                        first,
+                        Optional::isPresent,
+                        from -> origins.getOrDefault(from.orElseThrow().log(), Optional.empty()))
+                .limit(origins.size() + 1L)
+                .anyMatch(from -> from.orElseThrow().log().equals(ancestor));
+    }
 
-/** Whether a state of a related log is part of this history. */
-LogHistory.Presence shares(UUID other, LogPoint point) {
- long restored = origin.filter(from -> from.log().equals(other)).map(from -> from.point().count()).orElse(0L);
- return other.equals(log) ? has.apply(point) : point.count() <= restored ? LogHistory.Presence.YES : LogHistory.Presence.NO;
-}
+    /** Whether a state of a related log is part of this history. */
+    LogHistory.Presence shares(UUID other, LogPoint point) {
+        long restored = origin.filter(from -> from.log().equals(other))
+                .map(from -> from.point().count())
+                .orElse(0L);
+        return other.equals(log)
+                ? has.apply(point)
+                : point.count() <= restored ? LogHistory.Presence.YES : LogHistory.Presence.NO;
+    }
 
     /** Whether what was written at this time was there when the restore ran, which has said that it passes over it. */
     boolean hasPassedOver(Relation relation, long millis) {

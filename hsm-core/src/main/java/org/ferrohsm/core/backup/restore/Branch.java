@@ -26,38 +26,61 @@ import org.ferrohsm.core.backup.ChainEnd;
  * @param parts its records. More than one, or a first one that does not begin at {@code from}, means that some are missing
  * @param isUnderOwnRoot false if its files have another root key than the baseline's, which a thief of an old key can arrange
  */
-public record Branch(UUID log, Baseline.Relation relation, String place, List<ChainEnd> chains, LogPoint from, LogPoint since, List<Stretch> parts, boolean isUnderOwnRoot) {
+public record Branch(
+        UUID log,
+        Baseline.Relation relation,
+        String place,
+        List<ChainEnd> chains,
+        LogPoint from,
+        LogPoint since,
+        List<Stretch> parts,
+        boolean isUnderOwnRoot) {
     /** Records of use that a process has seen. */
     public static Branch ofUses(UUID log, Stretch uses, Collection<LogPoint> settled) {
-        return new Branch(log, Baseline.Relation.SAME, "", List.of(), uses.start(), uses.start(), List.of(uses), true).knowing(settled);
+        return new Branch(log, Baseline.Relation.SAME, "", List.of(), uses.start(), uses.start(), List.of(uses), true)
+                .knowing(settled);
     }
 
     /** The same branch for a history that has settled these ends. */
     public Branch knowing(Collection<LogPoint> settled) {
-        LogPoint last = settled.stream().filter(this::contains).max(Comparator.comparingLong(LogPoint::count)).orElse(from);
+        LogPoint last = settled.stream()
+                .filter(this::contains)
+                .max(Comparator.comparingLong(LogPoint::count))
+                .orElse(from);
         return new Branch(log, relation, place, chains, from, last, parts, isUnderOwnRoot);
     }
 
     /** Leaves out each branch that is the beginning of another, and gives that one its chains. */
     public static List<Branch> tips(Stream<Branch> branches) {
         List<Branch> tips = new ArrayList<>();
-        branches.sorted(Comparator.<Branch>comparingLong(each -> -each.end().count()).thenComparing(each -> each.chains.isEmpty())).forEach(next ->
-            IntStream.range(0, tips.size()).filter(i -> tips.get(i).contains(next.end())).findFirst()
-                .ifPresentOrElse(i -> tips.set(i, tips.get(i).after(next)), () -> tips.add(next)));
+        branches.sorted(Comparator.<Branch>comparingLong(each -> -each.end().count())
+                        .thenComparing(each -> each.chains.isEmpty()))
+                .forEach(next -> IntStream.range(0, tips.size())
+                        .filter(i -> tips.get(i).contains(next.end()))
+                        .findFirst()
+                        .ifPresentOrElse(i -> tips.set(i, tips.get(i).after(next)), () -> tips.add(next)));
         return tips;
     }
 
     /** This branch as the continuation of an earlier one, whose records it may lack. */
     Branch after(Branch earlier) {
-        List<ChainEnd> both = Stream.concat(chains.stream(), earlier.chains.stream()).distinct().toList();
+        List<ChainEnd> both = Stream.concat(chains.stream(), earlier.chains.stream())
+                .distinct()
+                .toList();
         if (earlier.parts.get(0).start().count() >= parts.get(0).start().count()) {
-            return new Branch(log, relation, place.isEmpty() ? earlier.place : place, both, from, since, parts, isUnderOwnRoot);
+            return new Branch(
+                    log, relation, place.isEmpty() ? earlier.place : place, both, from, since, parts, isUnderOwnRoot);
         }
         Deque<Stretch> all = new ArrayDeque<>(earlier.parts);
         Stretch first = parts.get(0);
-        all.add(first.contains(earlier.end()) ? Stretch.join(new ArrayDeque<>(List.of(all.removeLast(), first.after(earlier.end().count())))) : first);
+        all.add(
+                first.contains(earlier.end())
+                        ? Stretch.join(new ArrayDeque<>(List.of(
+                                all.removeLast(), first.after(earlier.end().count()))))
+                        : first);
         all.addAll(parts.subList(1, parts.size()));
-        return new Branch(log, relation, place, both, earlier.from, earlier.from, List.copyOf(all), isUnderOwnRoot).knowing(List.of(since, earlier.since));
+        return new Branch(log, relation, place, both, earlier.from, earlier.from, List.copyOf(all), isUnderOwnRoot)
+                .knowing(List.of(since, earlier.since));
     }
 
     public boolean contains(LogPoint point) {
@@ -83,7 +106,10 @@ public record Branch(UUID log, Baseline.Relation relation, String place, List<Ch
 
     /** The known changes that are not settled. */
     public List<AuditRecord> changes() {
-        return parts.stream().flatMap(part -> part.changes().stream()).filter(record -> record.seq() >= since.count()).toList();
+        return parts.stream()
+                .flatMap(part -> part.changes().stream())
+                .filter(record -> record.seq() >= since.count())
+                .toList();
     }
 
     /** Whether a person has to decide on it. */
@@ -93,11 +119,16 @@ public record Branch(UUID log, Baseline.Relation relation, String place, List<Ch
 
     /** The state after its last change, which stays the same while a copy goes on using keys. */
     public LogPoint lastChange() {
-        return changes().stream().reduce((earlier, later) -> later).filter(any -> isComplete()).map(record -> last().at(record.seq() + 1)).orElseGet(this::end);
+        return changes().stream()
+                .reduce((earlier, later) -> later)
+                .filter(any -> isComplete())
+                .map(record -> last().at(record.seq() + 1))
+                .orElseGet(this::end);
     }
 
     /** Who wrote its end, and when. */
     public String writer() {
-        return "the node " + last().node() + " until " + Instant.ofEpochMilli(last().millis()).truncatedTo(ChronoUnit.SECONDS);
+        return "the node " + last().node() + " until "
+                + Instant.ofEpochMilli(last().millis()).truncatedTo(ChronoUnit.SECONDS);
     }
 }

@@ -102,9 +102,12 @@ final class ChainFetcher {
     }
 
     /** Fetches and opens the full backup alone. */
-BackupFile backup(SealKeySource seals) throws IOException, DamagedChainException { manifest(); return openBackup(seals); }
+    BackupFile backup(SealKeySource seals) throws IOException, DamagedChainException {
+        manifest();
+        return openBackup(seals);
+    }
 
-private BackupFile openBackup(SealKeySource seals) throws DamagedChainException {
+    private BackupFile openBackup(SealKeySource seals) throws DamagedChainException {
         try {
             return BackupFile.open(source(), seals);
         } catch (HsmException e) {

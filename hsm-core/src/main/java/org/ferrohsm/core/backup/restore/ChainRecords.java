@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.restore;
 
-import java.util.function.Consumer;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -17,6 +15,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.ferrohsm.audit.log.AuditHead;
@@ -69,7 +68,9 @@ final class ChainRecords {
 
     /** A chain's lineage, if it has an authentic one. */
     static Optional<Lineage> lineage(Place place, String chain, RootKeys keys) throws IOException {
-        return lineageFile(place, chain).flatMap(file -> Lineage.open(file, keys.first())).filter(found -> found.chain().equals(chain));
+        return lineageFile(place, chain)
+                .flatMap(file -> Lineage.open(file, keys.first()))
+                .filter(found -> found.chain().equals(chain));
     }
 
     boolean isUnderOwnRoot() {
@@ -83,17 +84,25 @@ final class ChainRecords {
      * @param problems gets the reason for each file that does not open
      * @return the files that follow each other, by their numbers
      */
-    NavigableMap<Long, Stretch> readBack(ListedChain chain, Predicate<Stretch> isShared, Predicate<Stretch> isEnough, List<String> problems) throws IOException {
+    NavigableMap<Long, Stretch> readBack(
+            ListedChain chain, Predicate<Stretch> isShared, Predicate<Stretch> isEnough, List<String> problems)
+            throws IOException {
         NavigableMap<Long, Stretch> read = new TreeMap<>();
         try (RootKey root = rootOf(chain)) {
             for (long number : chain.sizes().descendingKeySet()) {
                 Stretch file = file(chain, number, root, isShared, problems);
-                if (!read.isEmpty() && (file == null || !file.end().equals(read.firstEntry().getValue().start()))) {
+                if (!read.isEmpty()
+                        && (file == null
+                                || !file.end()
+                                        .equals(read.firstEntry().getValue().start()))) {
                     break;
                 }
                 if (file != null) {
                     read.put(number, file);
-                    if (isEnough.test(file) || read.lastEntry().getValue().end().count() - file.start().count() >= Stretch.MOST) {
+                    if (isEnough.test(file)
+                            || read.lastEntry().getValue().end().count()
+                                            - file.start().count()
+                                    >= Stretch.MOST) {
                         break;
                     }
                 }
@@ -104,7 +113,9 @@ final class ChainRecords {
         return read;
     }
 
-    private @Nullable Stretch file(ListedChain chain, long number, RootKey root, Predicate<Stretch> isShared, List<String> problems) throws IOException {
+    private @Nullable Stretch file(
+            ListedChain chain, long number, RootKey root, Predicate<Stretch> isShared, List<String> problems)
+            throws IOException {
         try {
             if (!files.containsKey(number)) {
                 files.put(number, number == 0 ? backup(chain, isShared) : increment(chain, number, root));
@@ -118,10 +129,14 @@ final class ChainRecords {
     private static Stretch increment(ListedChain chain, long number, RootKey root) throws IOException {
         Increment file = Increment.open(chain.increment(number), chain.describe(number), root);
         Increment.Header header = file.header();
-        if (!header.log().equals(chain.first().log()) || header.number() != number || !chain.name().endsWith(header.backup().toString().substring(0, 8))) {
+        if (!header.log().equals(chain.first().log())
+                || header.number() != number
+                || !chain.name().endsWith(header.backup().toString().substring(0, 8))) {
             throw Fault.DATA_INVALID.because("the increment " + chain.describe(number) + " belongs somewhere else");
         }
-        return file.records().isEmpty() ? Stretch.empty(LogPoint.of(AuditHead.parse(file.head())), "", header.millis()) : Stretch.of(file.records());
+        return file.records().isEmpty()
+                ? Stretch.empty(LogPoint.of(AuditHead.parse(file.head())), "", header.millis())
+                : Stretch.of(file.records());
     }
 
     private Stretch backup(ListedChain chain, Predicate<Stretch> isShared) throws IOException, DamagedChainException {
@@ -137,10 +152,12 @@ final class ChainRecords {
     }
 
     /** The end of a log: at most {@link Stretch#MOST} records, and few that are shared. */
-    static Stretch lastOf(AuditSource log, Predicate<Stretch> isShared, Consumer<AuditRow> visitor) { Deque<Stretch> pages = new ArrayDeque<>(List.of(Stretch.empty(LogPoint.START, "", 0)));
+    static Stretch lastOf(AuditSource log, Predicate<Stretch> isShared, Consumer<AuditRow> visitor) {
+        Deque<Stretch> pages = new ArrayDeque<>(List.of(Stretch.empty(LogPoint.START, "", 0)));
         List<AuditRow> rows = new ArrayList<>();
         for (AuditRow row = log.next(); row != null; ) {
-            rows.add(row); visitor.accept(row);
+            rows.add(row);
+            visitor.accept(row);
             row = log.next();
             if (row == null || rows.size() == PAGE) {
                 Stretch page = Stretch.of(rows);
@@ -164,8 +181,10 @@ final class ChainRecords {
     private RootKey rootOf(ListedChain chain) throws IOException, SealedChain {
         RootKeys own = keys.get();
         Optional<byte[]> vouched = lineage(chain.place(), chain.name(), own).map(Lineage::root);
-        Predicate<RootEntry> isVouched = entry -> Arrays.equals(vouched.orElse(null), HostJce.sha256().digest(entry.bytes()));
-        RootEntry entry = isVouched.test(own.entry()) ? own.entry() : rootEntry(chain).orElse(own.entry());
+        Predicate<RootEntry> isVouched =
+                entry -> Arrays.equals(vouched.orElse(null), HostJce.sha256().digest(entry.bytes()));
+        RootEntry entry =
+                isVouched.test(own.entry()) ? own.entry() : rootEntry(chain).orElse(own.entry());
         isUnderOwnRoot = entry.isOf(own.current());
         if (!isUnderOwnRoot && !entry.isOf(own.first()) && !isVouched.test(entry)) {
             throw new SealedChain();

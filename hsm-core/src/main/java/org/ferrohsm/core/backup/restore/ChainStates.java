@@ -38,8 +38,10 @@ public record ChainStates(Place place, SealKeySource seals, Path scratch) {
      */
     public State at(ChainEnd end) {
         List<String> problems = new ArrayList<>();
-        return latest(end.chain(), end.point().count(), end.point()::equals, problems).orElseThrow(() -> Fault.DATA_INVALID.because(
-            "the chain " + end.chain() + " in " + place.name() + " cannot be read to its end" + problems.stream().map(why -> ": " + why).collect(Collectors.joining())));
+        return latest(end.chain(), end.point().count(), end.point()::equals, problems)
+                .orElseThrow(() -> Fault.DATA_INVALID.because(
+                        "the chain " + end.chain() + " in " + place.name() + " cannot be read to its end"
+                                + problems.stream().map(why -> ": " + why).collect(Collectors.joining())));
     }
 
     /** A state of a log with at most {@code records} that {@code suits}, from the newest chain that has one. */
@@ -51,8 +53,12 @@ public record ChainStates(Place place, SealKeySource seals, Path scratch) {
         try {
             List<ListedChain> chains = ListedChain.all(place, folder + "/");
             for (int i = chains.size() - 1; i >= 0; i--) {
-                Optional<State> state = chains.get(i).header(1).filter(first -> first.firstRecord() > records).isPresent()
-                    ? Optional.empty() : read(chains.get(i), records, problems).filter(found -> suits.test(found.point));
+                Optional<State> state = chains.get(i)
+                                .header(1)
+                                .filter(first -> first.firstRecord() > records)
+                                .isPresent()
+                        ? Optional.empty()
+                        : read(chains.get(i), records, problems).filter(found -> suits.test(found.point));
                 if (state.isPresent()) {
                     return state;
                 }
@@ -65,12 +71,15 @@ public record ChainStates(Place place, SealKeySource seals, Path scratch) {
 
     private Optional<State> read(ListedChain chain, long records, List<String> problems) throws IOException {
         try (ScratchFolder folder = new ScratchFolder(scratch)) {
-            Optional<ChainCopy> copy = new ChainFetcher(chain, folder.path(), (done, total) -> {}).fetch(Until.record(records - 1), seals);
+            Optional<ChainCopy> copy =
+                    new ChainFetcher(chain, folder.path(), (done, total) -> {}).fetch(Until.record(records - 1), seals);
             copy.map(ChainCopy::damage).ifPresent(problems::add);
             return copy.map(this::read);
         } catch (DamagedChainException | HsmException e) {
-// A full disk here says nothing about the chain.
-if (e instanceof HsmException local && local.fault() != Fault.DATA_INVALID) { throw local; }
+            // A full disk here says nothing about the chain.
+            if (e instanceof HsmException local && local.fault() != Fault.DATA_INVALID) {
+                throw local;
+            }
             problems.add(String.valueOf(e.getMessage()));
             return Optional.empty();
         }
@@ -84,8 +93,12 @@ if (e instanceof HsmException local && local.fault() != Fault.DATA_INVALID) { th
             LogPoint point = LogPoint.START;
             for (AuditRow row = log.next(); row != null; row = log.next()) {
                 point = LogPoint.of(row.seq() + 1, TreeHash.leaf(row.record()));
-                AuditRecord.of(row).ifPresent(record -> Optional.ofNullable(record.event().token())
-                    .ifPresent(token -> logged.put(token, logged.getOrDefault(token, TokenSummary.NONE).after(record))));
+                AuditRecord.of(row)
+                        .ifPresent(record -> Optional.ofNullable(record.event().token())
+                                .ifPresent(token -> logged.put(
+                                        token,
+                                        logged.getOrDefault(token, TokenSummary.NONE)
+                                                .after(record))));
             }
             return new State(rows, point, logged);
         }

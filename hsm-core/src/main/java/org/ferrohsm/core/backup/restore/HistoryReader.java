@@ -2,12 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.restore;
 
-import java.util.stream.Stream;
-
-import java.util.LinkedHashMap;
-import java.util.function.Function;
-import org.ferrohsm.core.backup.RestoredFrom;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -15,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -23,14 +18,17 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ferrohsm.audit.log.LogHistory;
 import org.ferrohsm.audit.log.LogPoint;
 import org.ferrohsm.core.backup.ChainEnd;
 import org.ferrohsm.core.backup.ChainFile;
 import org.ferrohsm.core.backup.Lineage;
+import org.ferrohsm.core.backup.RestoredFrom;
 import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.core.seal.EarlierRoots;
 import org.ferrohsm.core.seal.RootKeys;
@@ -53,7 +51,8 @@ public final class HistoryReader {
      * @param doubts why chains could not be compared, by their names
      * @param listed all chains of related logs
      */
-    public record Found(List<Branch> branches, List<ChainEnd> own, SortedMap<String, String> doubts, Set<String> listed) {
+    public record Found(
+            List<Branch> branches, List<ChainEnd> own, SortedMap<String, String> doubts, Set<String> listed) {
         public static Found nothing() {
             return new Found(new ArrayList<>(), new ArrayList<>(), new TreeMap<>(), new HashSet<>());
         }
@@ -67,10 +66,12 @@ public final class HistoryReader {
     /** The chains that have been found to have another history. */
     private final Map<String, ChainRecords> others = new HashMap<>();
 
-    private final Map<UUID, Optional<RestoredFrom>> origins = new HashMap<>(); private volatile boolean hasSeenOther;
+    private final Map<UUID, Optional<RestoredFrom>> origins = new HashMap<>();
+    private volatile boolean hasSeenOther;
 
     /** {@code keys} are the baseline's, and stay the caller's. {@code unsealer} opens the chains that have another root key. */
-    public HistoryReader(Place place, Supplier<RootKeys> keys, Supplier<SealKeySource> unsealer, Supplier<Path> scratch) {
+    public HistoryReader(
+            Place place, Supplier<RootKeys> keys, Supplier<SealKeySource> unsealer, Supplier<Path> scratch) {
         this.place = place;
         this.keys = keys;
         this.seals = () -> new EarlierRoots(keys.get(), SecretBytes.adopt(new byte[0]), unsealer.get());
@@ -99,13 +100,25 @@ public final class HistoryReader {
     public Found read(Baseline baseline, Depth depth) throws IOException {
         Found found = Found.nothing();
         Map<UUID, List<String>> logs = new LinkedHashMap<>();
-for (String log : place.folders("")) { for (String chain : place.folders(log + "/")) {
-  firstFile(log + "/" + chain).ifPresent(file -> logs.computeIfAbsent(file.log(), first -> new ArrayList<>()).add(log + "/" + chain)); } }
-readOrigins(logs, baseline.log()); Map<String, ChainEnd> known = withAncestors(baseline, logs.getOrDefault(baseline.log(), List.of()));
-for (Map.Entry<UUID, List<String>> log : logs.entrySet()) {
- List<String> chains = log.getValue();
- Baseline.Relation relation = baseline.relationOf(log.getKey(), origins).orElse(null);
-            List<String> settled = chains.stream().filter(chain -> Optional.ofNullable(known.get(chain)).filter(end -> !end.isOwn()).isPresent()).toList(); for (int i = 0; relation != null && i < chains.size(); i++) {
+        for (String log : place.folders("")) {
+            for (String chain : place.folders(log + "/")) {
+                firstFile(log + "/" + chain)
+                        .ifPresent(file -> logs.computeIfAbsent(file.log(), first -> new ArrayList<>())
+                                .add(log + "/" + chain));
+            }
+        }
+        readOrigins(logs, baseline.log());
+        Map<String, ChainEnd> known = withAncestors(baseline, logs.getOrDefault(baseline.log(), List.of()));
+        for (Map.Entry<UUID, List<String>> log : logs.entrySet()) {
+            List<String> chains = log.getValue();
+            Baseline.Relation relation =
+                    baseline.relationOf(log.getKey(), origins).orElse(null);
+            List<String> settled = chains.stream()
+                    .filter(chain -> Optional.ofNullable(known.get(chain))
+                            .filter(end -> !end.isOwn())
+                            .isPresent())
+                    .toList();
+            for (int i = 0; relation != null && i < chains.size(); i++) {
                 String chain = chains.get(i);
                 found.listed.add(chain);
                 if (isDue(known.get(chain), depth, isAmongNewest(chain, chains) || isAmongNewest(chain, settled))) {
@@ -123,46 +136,75 @@ for (Map.Entry<UUID, List<String>> log : logs.entrySet()) {
         return new Found(joinAcrossGaps(found.branches), found.own, found.doubts, found.listed);
     }
 
-    private static boolean isAmongNewest(String chain, List<String> chains) { return chains.subList(Math.max(0, chains.size() - WATCHED), chains.size()).contains(chain); }
+    private static boolean isAmongNewest(String chain, List<String> chains) {
+        return chains.subList(Math.max(0, chains.size() - WATCHED), chains.size())
+                .contains(chain);
+    }
 
-private static Optional<ChainFile> firstFile(String chain) {
+    private static Optional<ChainFile> firstFile(String chain) {
         return ChainFile.parse(chain + "/0000000000.backup");
     }
 
     /** The lineage of the baseline's newest chain vouches for the earlier ones, even if old records are damaged. */
-private Map<String, ChainEnd> withAncestors(Baseline baseline, List<String> chains) throws IOException {
- ChainEnd newest = baseline.known().values().stream().filter(end -> end.isOwn() && chains.contains(end.chain())).max(Comparator.comparingLong(end -> end.point().count())).orElse(null);
- return newest == null ? baseline.known() : ChainEnd.byChain(Stream.concat(baseline.known().values().stream(),
-   ChainRecords.lineage(place, newest.chain(), keys.get()).stream().flatMap(lineage -> lineage.earlier().stream())));
-}
+    private Map<String, ChainEnd> withAncestors(Baseline baseline, List<String> chains) throws IOException {
+        ChainEnd newest = baseline.known().values().stream()
+                .filter(end -> end.isOwn() && chains.contains(end.chain()))
+                .max(Comparator.comparingLong(end -> end.point().count()))
+                .orElse(null);
+        return newest == null
+                ? baseline.known()
+                : ChainEnd.byChain(Stream.concat(
+                        baseline.known().values().stream(),
+                        ChainRecords.lineage(place, newest.chain(), keys.get()).stream()
+                                .flatMap(lineage -> lineage.earlier().stream())));
+    }
 
-/** The newest chain may be unfinished, so the one before it is asked too. */
-private void readOrigins(Map<UUID, List<String>> logs, UUID own) throws IOException {
- for (Map.Entry<UUID, List<String>> log : logs.entrySet()) {
-  List<String> chains = log.getValue();
-  for (String chain : chains.subList(Math.max(0, chains.size() - 2), chains.size())) {
-   if (!log.getKey().equals(own) && !origins.containsKey(log.getKey())) {
-    ChainRecords.lineage(place, chain, keys.get()).ifPresent(lineage -> origins.put(log.getKey(), lineage.origin())); } } }
-}
+    /** The newest chain may be unfinished, so the one before it is asked too. */
+    private void readOrigins(Map<UUID, List<String>> logs, UUID own) throws IOException {
+        for (Map.Entry<UUID, List<String>> log : logs.entrySet()) {
+            List<String> chains = log.getValue();
+            for (String chain : chains.subList(Math.max(0, chains.size() - 2), chains.size())) {
+                if (!log.getKey().equals(own) && !origins.containsKey(log.getKey())) {
+                    ChainRecords.lineage(place, chain, keys.get())
+                            .ifPresent(lineage -> origins.put(log.getKey(), lineage.origin()));
+                }
+            }
+        }
+    }
 
     private boolean isDue(@Nullable ChainEnd known, Depth depth, boolean isWatched) throws IOException {
-        if (known == null || (!known.isOwn() && depth != Depth.NEW && (isWatched || others.containsKey(known.chain())))) {
+        if (known == null
+                || (!known.isOwn() && depth != Depth.NEW && (isWatched || others.containsKey(known.chain())))) {
             return true;
         }
         return (isWatched || !known.isOwn() || depth == Depth.ALL)
-            && !place.list(firstFile(known.chain()).orElseThrow().at(known.number() + 1).name()).isEmpty();
+                && !place.list(firstFile(known.chain())
+                                .orElseThrow()
+                                .at(known.number() + 1)
+                                .name())
+                        .isEmpty();
     }
 
-    private void compare(Baseline baseline, Baseline.Relation relation, ListedChain chain, Found found) throws IOException {
-        if (relation == Baseline.Relation.REPLACED && baseline.hasPassedOver(relation, chain.lastTime().toEpochMilli())) {
- // It is not opened, because its root key may be long gone.
- found.own.add(new ChainEnd(chain.name(), chain.lastNumber(), LogPoint.START, true)); return; }
-Function<LogPoint, LogHistory.Presence> presence = point -> baseline.shares(chain.first().log(), point);
-ChainRecords reader = others.computeIfAbsent(chain.name(), name -> new ChainRecords(keys, seals, scratch));
-        Predicate<LogPoint> isShared = point -> presence.apply( point) == LogHistory.Presence.YES;
-        Predicate<Stretch> endsShared = file -> baseline.hasPassedOver(relation, file.millis()) || isShared.test(file.end());
+    private void compare(Baseline baseline, Baseline.Relation relation, ListedChain chain, Found found)
+            throws IOException {
+        if (relation == Baseline.Relation.REPLACED
+                && baseline.hasPassedOver(relation, chain.lastTime().toEpochMilli())) {
+            // It is not opened, because its root key may be long gone.
+            found.own.add(new ChainEnd(chain.name(), chain.lastNumber(), LogPoint.START, true));
+            return;
+        }
+        Function<LogPoint, LogHistory.Presence> presence =
+                point -> baseline.shares(chain.first().log(), point);
+        ChainRecords reader = others.computeIfAbsent(chain.name(), name -> new ChainRecords(keys, seals, scratch));
+        Predicate<LogPoint> isShared = point -> presence.apply(point) == LogHistory.Presence.YES;
+        Predicate<Stretch> endsShared =
+                file -> baseline.hasPassedOver(relation, file.millis()) || isShared.test(file.end());
         List<String> problems = new ArrayList<>();
-        NavigableMap<Long, Stretch> files = reader.readBack(chain, endsShared, file -> baseline.hasPassedOver(relation, file.millis()) || isEnough(presence.apply(file.start())), problems);
+        NavigableMap<Long, Stretch> files = reader.readBack(
+                chain,
+                endsShared,
+                file -> baseline.hasPassedOver(relation, file.millis()) || isEnough(presence.apply(file.start())),
+                problems);
         Optional<Lineage> lineage = ChainRecords.lineage(place, chain.name(), keys.get());
         if (files.isEmpty()) {
             lineage.ifPresent(known -> files.put(0L, Stretch.empty(known.head(), known.node(), known.millis())));
@@ -173,28 +215,46 @@ ChainRecords reader = others.computeIfAbsent(chain.name(), name -> new ChainReco
         Stretch last = files.isEmpty() ? null : files.lastEntry().getValue();
         if (last == null || endsShared.test(last)) {
             others.remove(chain.name());
-            Optional.ofNullable(last).ifPresent(end -> found.own.add(new ChainEnd(chain.name(), files.lastKey(), end.end(), true)));
-        } else if (presence.apply( last.end()) == LogHistory.Presence.ARCHIVED) {
+            Optional.ofNullable(last)
+                    .ifPresent(end -> found.own.add(new ChainEnd(chain.name(), files.lastKey(), end.end(), true)));
+        } else if (presence.apply(last.end()) == LogHistory.Presence.ARCHIVED) {
             if (!baseline.settled().contains(last.end())) {
                 found.doubts.put(chain.name(), "it ends among records that have been archived");
             }
         } else {
             Stretch all = Stretch.join(new ArrayDeque<>(files.values()));
             Stretch first = files.firstEntry().getValue();
-            Optional<LogPoint> fork = baseline.hasPassedOver(relation, first.millis()) ? Optional.of(first.end()) : fork(presence, all);
-            LogPoint from = fork.or(() -> lineage.stream().flatMap(known -> known.earlier().stream())
-                    .filter(end -> end.isOwn() && end.chain().startsWith(chain.first().log().toString()))
-                    .map(ChainEnd::point).sorted(Comparator.comparingLong(point -> -point.count())).filter(isShared).findFirst())
-                .orElse(LogPoint.START);
-            found.branches.add(new Branch(chain.first().log(), relation, place.name(), List.of(new ChainEnd(chain.name(), files.lastKey(), all.end(), false)),
-                from, from, List.of(fork.isPresent() ? all.after(from.count()) : all), reader.isUnderOwnRoot()).knowing(baseline.settled()));
+            Optional<LogPoint> fork =
+                    baseline.hasPassedOver(relation, first.millis()) ? Optional.of(first.end()) : fork(presence, all);
+            LogPoint from = fork.or(() -> lineage.stream()
+                            .flatMap(known -> known.earlier().stream())
+                            .filter(end -> end.isOwn()
+                                    && end.chain()
+                                            .startsWith(chain.first().log().toString()))
+                            .map(ChainEnd::point)
+                            .sorted(Comparator.comparingLong(point -> -point.count()))
+                            .filter(isShared)
+                            .findFirst())
+                    .orElse(LogPoint.START);
+            found.branches.add(new Branch(
+                            chain.first().log(),
+                            relation,
+                            place.name(),
+                            List.of(new ChainEnd(chain.name(), files.lastKey(), all.end(), false)),
+                            from,
+                            from,
+                            List.of(fork.isPresent() ? all.after(from.count()) : all),
+                            reader.isUnderOwnRoot())
+                    .knowing(baseline.settled()));
         }
     }
 
-    private boolean isEnough(LogHistory.Presence start) { if (start.mayDiffer()) { hasSeenOther = true; } return !start.mayDiffer();
+    private boolean isEnough(LogHistory.Presence start) {
+        if (start.mayDiffer()) {
+            hasSeenOther = true;
+        }
+        return !start.mayDiffer();
     }
-
-    
 
     /** The last state among these records that the baseline has had. */
     private static Optional<LogPoint> fork(Function<LogPoint, LogHistory.Presence> presence, Stretch records) {
@@ -207,15 +267,19 @@ ChainRecords reader = others.computeIfAbsent(chain.name(), name -> new ChainReco
                 low = middle;
             }
         }
-        return Optional.of(records.at(low)).filter(point -> presence.apply( point) == LogHistory.Presence.YES);
+        return Optional.of(records.at(low)).filter(point -> presence.apply(point) == LogHistory.Presence.YES);
     }
 
     /** After a pruning, no record links a chain to the one before it, but its lineage does. */
     private List<Branch> joinAcrossGaps(List<Branch> branches) throws IOException {
         List<Branch> tips = new ArrayList<>(Branch.tips(branches.stream()));
         for (int i = 0; i < tips.size(); i++) {
-            Set<LogPoint> ancestors = ChainRecords.lineage(place, tips.get(i).chains().get(0).chain(), keys.get()).stream()
-                .flatMap(lineage -> lineage.earlier().stream()).filter(ChainEnd::isOwn).map(ChainEnd::point).collect(Collectors.toSet());
+            Set<LogPoint> ancestors =
+                    ChainRecords.lineage(place, tips.get(i).chains().get(0).chain(), keys.get()).stream()
+                            .flatMap(lineage -> lineage.earlier().stream())
+                            .filter(ChainEnd::isOwn)
+                            .map(ChainEnd::point)
+                            .collect(Collectors.toSet());
             for (Branch earlier : List.copyOf(tips.subList(i + 1, tips.size()))) {
                 if (earlier.log().equals(tips.get(i).log()) && ancestors.contains(earlier.end())) {
                     tips.set(i, tips.get(i).after(earlier));

@@ -85,7 +85,8 @@ public final class LaterChanges {
         AuditRecord.of(row).filter(record -> record.log().equals(log)).ifPresent(record -> {
             read.set((int) (row.seq() - first));
             last = Math.max(last, row.seq());
-            if (isChange(record) && changes.add(ByteBuffer.wrap(TreeHash.leaf(row.record())).getLong())) {
+            if (isChange(record)
+                    && changes.add(ByteBuffer.wrap(TreeHash.leaf(row.record())).getLong())) {
                 name(record);
             }
         });

@@ -25,7 +25,8 @@ import org.ferrohsm.core.fault.HsmException;
  * @param sizes the length of each file, by its number
  * @param unreadable why files could not be read so far, by their numbers
  */
-record ListedChain(Place place, ChainFile first, NavigableMap<Long, Long> sizes, NavigableMap<Long, String> unreadable) {
+record ListedChain(
+        Place place, ChainFile first, NavigableMap<Long, Long> sizes, NavigableMap<Long, String> unreadable) {
     private static final int ENOUGH_FOR_HEADER = 1024;
 
     /** The chains whose {@code LOG/CHAIN} begins with {@code prefix}, by log, and the oldest name first. */
@@ -74,11 +75,13 @@ record ListedChain(Place place, ChainFile first, NavigableMap<Long, Long> sizes,
 
     /** For people who choose between chains. */
     String lastWritten() throws IOException {
-        return "last written at " + lastTime(); }
+        return "last written at " + lastTime();
+    }
 
-Instant lastTime() throws IOException { return header(lastNumber())
-                        .map(last -> Instant.ofEpochMilli(last.millis()))
-                        .orElseGet(this::began);
+    Instant lastTime() throws IOException {
+        return header(lastNumber())
+                .map(last -> Instant.ofEpochMilli(last.millis()))
+                .orElseGet(this::began);
     }
 
     /** The number of the last increment that does not begin after this record; 0 if there is none. */

@@ -2,36 +2,30 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.restore;
 
-import java.util.HashSet;
-import java.util.Set;
-import org.ferrohsm.core.backup.Lineage;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.ferrohsm.audit.log.AuditHead;
 import org.ferrohsm.audit.log.AuditSource;
 import org.ferrohsm.audit.record.AuditRecord;
-import org.ferrohsm.audit.tlog.TreeHash;
 import org.ferrohsm.core.backup.Increment;
+import org.ferrohsm.core.backup.Lineage;
 import org.ferrohsm.core.backup.Progress;
 import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.core.backup.place.PlaceException;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.seal.RootKey;
-import org.ferrohsm.core.seal.RootKeys;
 import org.ferrohsm.core.seal.SealKeySource;
 import org.ferrohsm.store.api.AuditRow;
 
@@ -49,9 +43,11 @@ public final class PlaceReader {
      * @param later empty until {@link #withLater} has read them
      */
     public record Chosen(
-            ChainCopy copy, List<String> leftOut, long lastInPlace, List<String> warnings, Optional<LaterChanges> later) {}
-
-    
+            ChainCopy copy,
+            List<String> leftOut,
+            long lastInPlace,
+            List<String> warnings,
+            Optional<LaterChanges> later) {}
 
     private final Place place;
     private final SealKeySource seals;
@@ -76,13 +72,19 @@ public final class PlaceReader {
     public Chosen fetch(Selection selection) {
         try {
             List<ListedChain> all = ListedChain.all(place, "");
-List<ListedChain> named = named(all, selection.log());
-List<ListedChain> chains = ofNewestLog(named, selection.until());
-Chosen best;
-try { best = choose(chains, selection); } catch (HsmException e) {
- throw chains.size() == named.size() ? e : e.fault().because(e.getMessage() + ". Also, " + severalLogs(named), e); }
-return all.size() == 1 ? best : onlyHistory(all, named, best, selection);
-} catch (PlaceException e) { Fault fault = e.kind() == PlaceException.Kind.NOT_SET_UP ? Fault.ARGUMENTS_BAD : Fault.DEVICE_ERROR;
+            List<ListedChain> named = named(all, selection.log());
+            List<ListedChain> chains = ofNewestLog(named, selection.until());
+            Chosen best;
+            try {
+                best = choose(chains, selection);
+            } catch (HsmException e) {
+                throw chains.size() == named.size()
+                        ? e
+                        : e.fault().because(e.getMessage() + ". Also, " + severalLogs(named), e);
+            }
+            return all.size() == 1 ? best : onlyHistory(all, named, best, selection);
+        } catch (PlaceException e) {
+            Fault fault = e.kind() == PlaceException.Kind.NOT_SET_UP ? Fault.ARGUMENTS_BAD : Fault.DEVICE_ERROR;
             throw fault.because(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw Fault.DEVICE_ERROR.because("cannot read the place " + place.name() + ": " + e.getMessage(), e);
@@ -90,14 +92,14 @@ return all.size() == 1 ? best : onlyHistory(all, named, best, selection);
     }
 
     private Chosen choose(List<ListedChain> among, Selection selection) throws IOException {
- List<ListedChain> chains = oldestFirst(among);
- List<String> leftOut = new ArrayList<>();
- ChainCopy best = furthest(chains, selection, leftOut);
- long last = Math.max(best.last().number(), lastClaimed(chains));
- return new Chosen(best, leftOut, last, warnings(chains, best, selection.until(), leftOut), Optional.empty());
-}
+        List<ListedChain> chains = oldestFirst(among);
+        List<String> leftOut = new ArrayList<>();
+        ChainCopy best = furthest(chains, selection, leftOut);
+        long last = Math.max(best.last().number(), lastClaimed(chains));
+        return new Chosen(best, leftOut, last, warnings(chains, best, selection.until(), leftOut), Optional.empty());
+    }
 
-private List<String> warnings(List<ListedChain> chains, ChainCopy best, Until until, List<String> leftOut)
+    private List<String> warnings(List<ListedChain> chains, ChainCopy best, Until until, List<String> leftOut)
             throws IOException {
         List<String> warnings = new ArrayList<>();
         List<String> unreadable = chains.stream()
@@ -191,19 +193,29 @@ private List<String> warnings(List<ListedChain> chains, ChainCopy best, Until un
             throw Fault.ARGUMENTS_BAD.because(
                     "the place " + place.name() + " has no backup of " + named + ", only of " + logs(all));
         }
-        return chains; }
+        return chains;
+    }
 
-/** Leaves out the logs that a restore has replaced. {@link #onlyHistory} checks those claims once a seal has opened. */
-private List<ListedChain> ofNewestLog(List<ListedChain> chains, Until until) throws IOException {
- Set<UUID> logs = chains.stream().map(chain -> chain.first().log()).collect(Collectors.toCollection(HashSet::new));
- if (logs.size() > 1 && until.equals(Until.END)) { logs.removeAll(Rivals.replacedLogs(place, Lineage::claimedBy)); }
- if (logs.size() != 1) { throw Fault.ARGUMENTS_BAD.because(severalLogs(chains)); }
- return chains.stream().filter(chain -> logs.contains(chain.first().log())).toList();
-}
+    /** Leaves out the logs that a restore has replaced. {@link #onlyHistory} checks those claims once a seal has opened. */
+    private List<ListedChain> ofNewestLog(List<ListedChain> chains, Until until) throws IOException {
+        Set<UUID> logs =
+                chains.stream().map(chain -> chain.first().log()).collect(Collectors.toCollection(HashSet::new));
+        if (logs.size() > 1 && until.equals(Until.END)) {
+            logs.removeAll(Rivals.replacedLogs(place, Lineage::claimedBy));
+        }
+        if (logs.size() != 1) {
+            throw Fault.ARGUMENTS_BAD.because(severalLogs(chains));
+        }
+        return chains.stream()
+                .filter(chain -> logs.contains(chain.first().log()))
+                .toList();
+    }
 
-private String severalLogs(List<ListedChain> chains) throws IOException {
- return "the place " + place.name() + " has backups of several logs, from other stores or from before a restore: choose one with --log. They are " + logs(chains);
-}
+    private String severalLogs(List<ListedChain> chains) throws IOException {
+        return "the place " + place.name()
+                + " has backups of several logs, from other stores or from before a restore: choose one with --log. They are "
+                + logs(chains);
+    }
 
     private static String logs(List<ListedChain> chains) throws IOException {
         Map<UUID, ListedChain> newest = new LinkedHashMap<>();
@@ -244,7 +256,8 @@ private String severalLogs(List<ListedChain> chains) throws IOException {
             }
             try {
                 Optional<ChainCopy> copy = fetcher(chain).fetch(selection.until(), seals);
-                copy.map(ChainCopy::damage).ifPresent(damage -> leaveOut(damage, chain, copy.get(), selection, leftOut));
+                copy.map(ChainCopy::damage)
+                        .ifPresent(damage -> leaveOut(damage, chain, copy.get(), selection, leftOut));
                 if (copy.isPresent()
                         && (best == null
                                 || copy.get().last().number() > best.last().number())) {
@@ -283,10 +296,12 @@ private String severalLogs(List<ListedChain> chains) throws IOException {
 
     private void leaveOut(String damage, ListedChain chain, ChainCopy copy, Selection selection, List<String> leftOut) {
         if (!selection.lastGood()) {
-            Fault fault = chain.unreadable().containsKey(copy.increments() + 1) ? Fault.DEVICE_ERROR : Fault.DATA_INVALID;
+            Fault fault =
+                    chain.unreadable().containsKey(copy.increments() + 1) ? Fault.DEVICE_ERROR : Fault.DATA_INVALID;
             throw fault.because(damage + ". Put the right file back, or use another place. With"
                     + " --last-good, this chain is restored up to record "
-                    + copy.last().number() + " of " + copy.last().time() + ". Then " + LaterChanges.recovery(place.name()));
+                    + copy.last().number() + " of " + copy.last().time() + ". Then "
+                    + LaterChanges.recovery(place.name()));
         }
         leftOut.add(damage);
     }
@@ -329,41 +344,63 @@ private String severalLogs(List<ListedChain> chains) throws IOException {
         }
     }
 
+    /** The longest history need not be the newest: a shorter one may have taken its changes, or set them aside. */
+    private Chosen onlyHistory(List<ListedChain> all, List<ListedChain> named, Chosen longest, Selection selection)
+            throws IOException {
+        UUID log = longest.copy.manifest().record().log();
+        Rivals rivals = rivals(all, longest.copy);
+        if (named.stream()
+                .map(chain -> chain.first().log())
+                .anyMatch(other -> !other.equals(log) && !rivals.replaced().contains(other))) {
+            throw Fault.ARGUMENTS_BAD.because(severalLogs(named));
+        }
+        if (rivals.among(named).isEmpty()) {
+            return warned(longest, rivals);
+        }
+        String own = "written by the node " + longest.copy.manifest().record().node() + " until "
+                + longest.copy.last().time();
+        for (String name : rivals.among(named)) {
+            fetchers.remove(name);
+            try {
+                Chosen other = choose(
+                        named.stream()
+                                .filter(chain -> chain.name().equals(name))
+                                .toList(),
+                        selection);
+                Rivals its = rivals(all, other.copy);
+                if (its.among(named).isEmpty() && its.accounted().contains(longest.copy.name())) {
+                    return warned(other, its);
+                }
+                own = its.open().getOrDefault(longest.copy.name(), own);
+            } catch (HsmException e) {
+                // It stays a choice, and whoever makes it is told why it fails.
+            }
+        }
+        throw Fault.ARGUMENTS_BAD.because("the place " + place.name()
+                + " has two histories: the store was copied or put back, and each may have keys that the other lacks. Choose with --log "
+                + longest.copy.name() + " (" + own + ")"
+                + rivals.among(named).stream()
+                        .map(name -> " or --log " + name + " (" + rivals.open().get(name) + ")")
+                        .collect(Collectors.joining()));
+    }
 
-/** The longest history need not be the newest: a shorter one may have taken its changes, or set them aside. */
-private Chosen onlyHistory(List<ListedChain> all, List<ListedChain> named, Chosen longest, Selection selection) throws IOException {
- UUID log = longest.copy.manifest().record().log();
- Rivals rivals = rivals(all, longest.copy);
- if (named.stream().map(chain -> chain.first().log()).anyMatch(other -> !other.equals(log) && !rivals.replaced().contains(other))) {
-  throw Fault.ARGUMENTS_BAD.because(severalLogs(named)); }
- if (rivals.among(named).isEmpty()) { return warned(longest, rivals); }
- String own = "written by the node " + longest.copy.manifest().record().node() + " until " + longest.copy.last().time();
- for (String name : rivals.among(named)) {
-  fetchers.remove(name);
-  try {
-   Chosen other = choose(named.stream().filter(chain -> chain.name().equals(name)).toList(), selection);
-   Rivals its = rivals(all, other.copy);
-   if (its.among(named).isEmpty() && its.accounted().contains(longest.copy.name())) { return warned(other, its); }
-   own = its.open().getOrDefault(longest.copy.name(), own);
-  } catch (HsmException e) {
-   // It stays a choice, and whoever makes it is told why it fails.
-  }
- }
- throw Fault.ARGUMENTS_BAD.because("the place " + place.name() + " has two histories: the store was copied or put back, and each may have keys that the other lacks. Choose with --log "
-  + longest.copy.name() + " (" + own + ")" + rivals.among(named).stream().map(name -> " or --log " + name + " (" + rivals.open().get(name) + ")").collect(Collectors.joining()));
-}
+    private Rivals rivals(List<ListedChain> all, ChainCopy copy) throws IOException {
+        return Rivals.of(place, copy, seals, scratch, name -> {
+            for (ListedChain chain : all) {
+                if (chain.name().equals(name)) {
+                    return recordOfBackup(chain);
+                }
+            }
+            return Optional.empty();
+        });
+    }
 
-private Rivals rivals(List<ListedChain> all, ChainCopy copy) throws IOException {
- return Rivals.of(place, copy, seals, scratch, name -> {
-  for (ListedChain chain : all) { if (chain.name().equals(name)) { return recordOfBackup(chain); } }
-  return Optional.empty();
- });
-}
-
-private Chosen warned(Chosen chosen, Rivals rivals) {
- List<String> warnings = new ArrayList<>(chosen.warnings);
- warnings.addAll(rivals.passedOver());
- rivals.open().forEach((name, what) -> warnings.add("the chain " + name + " has another history (" + what + "), which is not restored"));
- return new Chosen(chosen.copy, chosen.leftOut, chosen.lastInPlace, warnings, chosen.later);
-}
+    private Chosen warned(Chosen chosen, Rivals rivals) {
+        List<String> warnings = new ArrayList<>(chosen.warnings);
+        warnings.addAll(rivals.passedOver());
+        rivals.open()
+                .forEach((name, what) -> warnings.add(
+                        "the chain " + name + " has another history (" + what + "), which is not restored"));
+        return new Chosen(chosen.copy, chosen.leftOut, chosen.lastInPlace, warnings, chosen.later);
+    }
 }

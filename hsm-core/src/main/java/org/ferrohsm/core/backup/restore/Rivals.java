@@ -37,58 +37,109 @@ import org.ferrohsm.core.seal.SealKeySource;
  * @param accounted the chains that provably have nothing which this one has not taken or set aside
  */
 record Rivals(Map<String, String> open, List<String> passedOver, Set<UUID> replaced, Set<String> accounted) {
-/** Reads the record at the end of a chain's full backup. */
-interface Manifests { Optional<AuditRecord> recordOf(String chain) throws IOException; }
+    /** Reads the record at the end of a chain's full backup. */
+    interface Manifests {
+        Optional<AuditRecord> recordOf(String chain) throws IOException;
+    }
 
     private static final int MOST_NAMED = 8;
 
-    static Rivals of(Place place, ChainCopy copy, SealKeySource seals, Path scratch, Manifests manifests) throws IOException {
-        try (OpenChain chain = new OpenChain(copy, seals); RootKeys keys = chain.keys()) {
+    static Rivals of(Place place, ChainCopy copy, SealKeySource seals, Path scratch, Manifests manifests)
+            throws IOException {
+        try (OpenChain chain = new OpenChain(copy, seals);
+                RootKeys keys = chain.keys()) {
             List<LogFork> forks = new ArrayList<>();
-            Stretch log = ChainRecords.lastOf(chain.log(), any -> false, row -> AuditRecord.of(row).flatMap(record -> LogFork.of(record.event())).ifPresent(forks::add));
+            Stretch log = ChainRecords.lastOf(
+                    chain.log(),
+                    any -> false,
+                    row -> AuditRecord.of(row)
+                            .flatMap(record -> LogFork.of(record.event()))
+                            .ifPresent(forks::add));
             Optional<Lineage> lineage = ChainRecords.lineage(place, copy.name(), keys);
             Baseline baseline = baseline(copy, log, lineage, forks);
-            HistoryReader.Found found = new HistoryReader(place, () -> keys, () -> seals, () -> scratch).read(baseline, HistoryReader.Depth.ALL);
-            Rivals rivals = new Rivals(new LinkedHashMap<>(), new ArrayList<>(), replacedLogs(place, file -> Lineage.open(file, keys.first())), new HashSet<>(found.listed()));
-found.branches().stream().filter(Branch::isOpen).flatMap(branch -> branch.chains().stream()).map(ChainEnd::chain).forEach(rivals.accounted::remove);
-rivals.accounted.removeAll(found.doubts().keySet());
-            found.branches().stream().filter(branch -> branch.isOpen() && !continues(branch, log))
-                .forEach(branch -> rivals.open.put(branch.chains().get(0).chain(), describe(branch)));
-            for (Map.Entry<String, String> doubt : found.doubts().entrySet()) { String name = doubt.getKey(); String why = doubt.getValue();
-                // The end of a full backup needs no key, and is all that a chain of release 1.1.0 under another root key shows.
-                Optional<LogHistory.Presence> start = manifests.recordOf(name).filter(record -> record.log().equals(baseline.log()) && record.seq() < log.end().count())
-                    .map(record -> baseline.has().apply(LogPoint.of(record.seq() + 1, TreeHash.leaf(record.encode()))));
+            HistoryReader.Found found = new HistoryReader(place, () -> keys, () -> seals, () -> scratch)
+                    .read(baseline, HistoryReader.Depth.ALL);
+            Rivals rivals = new Rivals(
+                    new LinkedHashMap<>(),
+                    new ArrayList<>(),
+                    replacedLogs(place, file -> Lineage.open(file, keys.first())),
+                    new HashSet<>(found.listed()));
+            found.branches().stream()
+                    .filter(Branch::isOpen)
+                    .flatMap(branch -> branch.chains().stream())
+                    .map(ChainEnd::chain)
+                    .forEach(rivals.accounted::remove);
+            rivals.accounted.removeAll(found.doubts().keySet());
+            found.branches().stream()
+                    .filter(branch -> branch.isOpen() && !continues(branch, log))
+                    .forEach(branch -> rivals.open.put(branch.chains().get(0).chain(), describe(branch)));
+            for (Map.Entry<String, String> doubt : found.doubts().entrySet()) {
+                String name = doubt.getKey();
+                String why = doubt.getValue();
+                // The end of a full backup needs no key, and is all that a chain of release 1.1.0 under another root
+                // key shows.
+                Optional<LogHistory.Presence> start = manifests
+                        .recordOf(name)
+                        .filter(record -> record.log().equals(baseline.log())
+                                && record.seq() < log.end().count())
+                        .map(record ->
+                                baseline.has().apply(LogPoint.of(record.seq() + 1, TreeHash.leaf(record.encode()))));
                 boolean isUnknown = !baseline.known().containsKey(name);
-                if (isUnknown && start.filter(presence -> presence == LogHistory.Presence.NO || (presence == LogHistory.Presence.ARCHIVED && lineage.isPresent())).isPresent()) {
+                if (isUnknown
+                        && start.filter(presence -> presence == LogHistory.Presence.NO
+                                        || (presence == LogHistory.Presence.ARCHIVED && lineage.isPresent()))
+                                .isPresent()) {
                     rivals.open.putIfAbsent(name, why);
                 } else if (lineage.isPresent() && !name.equals(copy.name())) {
-                    rivals.passedOver.add("nothing shows whether the chain " + name + " has other keys: " + why); } }
-            forks.stream().filter(fork -> fork.outcome() == LogFork.Outcome.ASIDE).limit(1).forEach(fork -> rivals.passedOver.add(
-                "this store has set another history aside, whose keys are not restored: `ferrohsm backup show` lists those that the place has"));
+                    rivals.passedOver.add("nothing shows whether the chain " + name + " has other keys: " + why);
+                }
+            }
+            forks.stream()
+                    .filter(fork -> fork.outcome() == LogFork.Outcome.ASIDE)
+                    .limit(1)
+                    .forEach(
+                            fork -> rivals.passedOver.add(
+                                    "this store has set another history aside, whose keys are not restored: `ferrohsm backup show` lists those that the place has"));
             return rivals;
         }
     }
 
     private static Baseline baseline(ChainCopy copy, Stretch log, Optional<Lineage> lineage, List<LogFork> forks) {
         List<ChainEnd> earlier = lineage.map(Lineage::earlier).orElse(List.of());
-        return new Baseline(copy.manifest().record().log(),
-            point -> log.contains(point) ? LogHistory.Presence.YES : point.count() < log.start().count() ? LogHistory.Presence.ARCHIVED : LogHistory.Presence.NO,
-            lineage.flatMap(Lineage::origin),
-            ChainEnd.byChain(Stream.concat(earlier.stream(), Stream.of(new ChainEnd(copy.name(), copy.increments(), log.end(), true)))),
-            Stream.concat(forks.stream().map(fork -> new LogPoint(fork.end(), fork.head())), earlier.stream().filter(end -> !end.isOwn()).map(ChainEnd::point)).toList(),
-            forks.stream().map(LogFork::log).collect(Collectors.toSet()));
+        return new Baseline(
+                copy.manifest().record().log(),
+                point -> log.contains(point)
+                        ? LogHistory.Presence.YES
+                        : point.count() < log.start().count() ? LogHistory.Presence.ARCHIVED : LogHistory.Presence.NO,
+                lineage.flatMap(Lineage::origin),
+                ChainEnd.byChain(Stream.concat(
+                        earlier.stream(), Stream.of(new ChainEnd(copy.name(), copy.increments(), log.end(), true)))),
+                Stream.concat(
+                                forks.stream().map(fork -> new LogPoint(fork.end(), fork.head())),
+                                earlier.stream().filter(end -> !end.isOwn()).map(ChainEnd::point))
+                        .toList(),
+                forks.stream().map(LogFork::log).collect(Collectors.toSet()));
     }
 
     /** What only comes after the restored records is no other history. {@link LaterChanges} names it. */
     private static boolean continues(Branch branch, Stretch log) {
-        return branch.relation() == Baseline.Relation.SAME && branch.parts().get(0).start().count() >= log.end().count()
-            && (branch.from().equals(log.end()) || !branch.isComplete());
+        return branch.relation() == Baseline.Relation.SAME
+                && branch.parts().get(0).start().count() >= log.end().count()
+                && (branch.from().equals(log.end()) || !branch.isComplete());
     }
 
     private static String describe(Branch branch) {
-        List<String> labels = branch.changes().stream().flatMap(record -> record.event().text("label").stream()).distinct().map(label -> '"' + label + '"').toList();
-        return "written by " + branch.writer() + (labels.isEmpty() ? "" : ", with changes of " + labels.stream().limit(MOST_NAMED).collect(Collectors.joining(", "))
-            + (labels.size() > MOST_NAMED ? " and " + (labels.size() - MOST_NAMED) + " more" : ""));
+        List<String> labels = branch.changes().stream()
+                .flatMap(record -> record.event().text("label").stream())
+                .distinct()
+                .map(label -> '"' + label + '"')
+                .toList();
+        return "written by " + branch.writer()
+                + (labels.isEmpty()
+                        ? ""
+                        : ", with changes of "
+                                + labels.stream().limit(MOST_NAMED).collect(Collectors.joining(", "))
+                                + (labels.size() > MOST_NAMED ? " and " + (labels.size() - MOST_NAMED) + " more" : ""));
     }
 
     /** The logs that the lineages of other logs name as their origin. */
@@ -96,8 +147,11 @@ rivals.accounted.removeAll(found.doubts().keySet());
         Map<UUID, UUID> origins = new HashMap<>();
         for (ListedChain chain : ListedChain.all(place, "")) {
             if (!origins.containsKey(chain.first().log())) {
-                ChainRecords.lineageFile(place, chain.name()).flatMap(reader).filter(lineage -> lineage.chain().equals(chain.name()))
-                    .flatMap(Lineage::origin).ifPresent(origin -> origins.put(chain.first().log(), origin.log()));
+                ChainRecords.lineageFile(place, chain.name())
+                        .flatMap(reader)
+                        .filter(lineage -> lineage.chain().equals(chain.name()))
+                        .flatMap(Lineage::origin)
+                        .ifPresent(origin -> origins.put(chain.first().log(), origin.log()));
             }
         }
         return Set.copyOf(origins.values());
@@ -105,6 +159,8 @@ rivals.accounted.removeAll(found.doubts().keySet());
 
     /** Those that {@code --log} has not ruled out. */
     List<String> among(Collection<ListedChain> chains) {
-        return open.keySet().stream().filter(name -> chains.stream().anyMatch(chain -> chain.name().equals(name))).toList();
+        return open.keySet().stream()
+                .filter(name -> chains.stream().anyMatch(chain -> chain.name().equals(name)))
+                .toList();
     }
 }

@@ -15,9 +15,9 @@ import java.util.function.LongFunction;
 import org.ferrohsm.audit.log.LogPoint;
 import org.ferrohsm.audit.log.Segments;
 import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.audit.record.Impact;
 import org.ferrohsm.audit.tlog.Frontier;
 import org.ferrohsm.audit.tlog.TreeHash;
-import org.ferrohsm.audit.record.Impact;
 import org.ferrohsm.store.api.AuditRow;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param tree that of the start, if a segment begins there
  * @param node which node wrote the last one
  */
-public record Stretch(LogPoint start, @Nullable Frontier tree, byte[] leaves, List<AuditRecord> changes, String node, long millis) {
+public record Stretch(
+        LogPoint start, @Nullable Frontier tree, byte[] leaves, List<AuditRecord> changes, String node, long millis) {
     /** The most records of one history that are compared. Their hashes take 32 MiB. */
     static final int MOST = 1 << 20;
 
@@ -40,7 +41,8 @@ public record Stretch(LogPoint start, @Nullable Frontier tree, byte[] leaves, Li
     static Stretch of(List<AuditRow> rows) {
         ByteArrayOutputStream leaves = new ByteArrayOutputStream();
         List<AuditRecord> changes = new ArrayList<>();
-        LogPoint start = LogPoint.START; Frontier tree = null;
+        LogPoint start = LogPoint.START;
+        Frontier tree = null;
         byte[] last = new byte[0];
         String node = "";
         long millis = 0;
@@ -49,7 +51,8 @@ public record Stretch(LogPoint start, @Nullable Frontier tree, byte[] leaves, Li
             byte[] leaf = TreeHash.leaf(row.record());
             if (record == null || !Arrays.equals(record.previous(), last)) {
                 start = record == null ? LogPoint.of(row.seq() + 1, leaf) : LogPoint.of(row.seq(), record.previous());
-                tree = record == null ? null : Segments.treeBefore(record).orElse(null); leaves.reset();
+                tree = record == null ? null : Segments.treeBefore(record).orElse(null);
+                leaves.reset();
                 changes.clear();
             }
             last = leaf;
@@ -74,10 +77,19 @@ public record Stretch(LogPoint start, @Nullable Frontier tree, byte[] leaves, Li
 
     /** Each must begin where the one before it ends. */
     static Stretch join(Deque<Stretch> parts) {
-        ByteBuffer all = ByteBuffer.allocate(parts.stream().mapToInt(part -> part.leaves.length).sum());
+        ByteBuffer all = ByteBuffer.allocate(
+                parts.stream().mapToInt(part -> part.leaves.length).sum());
         parts.forEach(part -> all.put(part.leaves));
-        Stretch last = parts.stream().reduce((earlier, later) -> later.node.isEmpty() ? earlier : later).orElseThrow();
-        return new Stretch(parts.getFirst().start, parts.getFirst().tree, all.array(), parts.stream().flatMap(part -> part.changes.stream()).toList(), last.node, last.millis);
+        Stretch last = parts.stream()
+                .reduce((earlier, later) -> later.node.isEmpty() ? earlier : later)
+                .orElseThrow();
+        return new Stretch(
+                parts.getFirst().start,
+                parts.getFirst().tree,
+                all.array(),
+                parts.stream().flatMap(part -> part.changes.stream()).toList(),
+                last.node,
+                last.millis);
     }
 
     public LogPoint end() {
@@ -104,20 +116,36 @@ public record Stretch(LogPoint start, @Nullable Frontier tree, byte[] leaves, Li
 
     /** The part after {@code count} records of the log. */
     Stretch after(long count) {
-        return new Stretch(at(count), null, Arrays.copyOfRange(leaves, (int) (count - start.count()) * TreeHash.LENGTH, leaves.length),
-            changes.stream().filter(record -> record.seq() >= count).toList(), node, millis);
+        return new Stretch(
+                at(count),
+                null,
+                Arrays.copyOfRange(leaves, (int) (count - start.count()) * TreeHash.LENGTH, leaves.length),
+                changes.stream().filter(record -> record.seq() >= count).toList(),
+                node,
+                millis);
     }
 
     /** The checkpoints that were made of these records. {@code shared} gives the tree of so many records of the baseline. */
-public List<LogPoint> matching(Collection<LogPoint> checkpoints, LongFunction<Optional<Frontier>> shared) {
- List<LogPoint> within = checkpoints.stream().filter(each -> reaches(each.count())).sorted(Comparator.comparingLong(LogPoint::count)).toList();
- Frontier grown = within.isEmpty() ? null : tree != null ? tree.copy() : shared.apply(start.count()).orElse(null);
- if (grown == null) { return List.of(); }
- List<LogPoint> found = new ArrayList<>();
- for (LogPoint checkpoint : within) {
-  while (grown.size() < checkpoint.count()) { grown.add(leaf(grown.size())); }
-  if (Arrays.equals(grown.root(), checkpoint.bytes())) { found.add(checkpoint); }
- }
- return found;
+    public List<LogPoint> matching(Collection<LogPoint> checkpoints, LongFunction<Optional<Frontier>> shared) {
+        List<LogPoint> within = checkpoints.stream()
+                .filter(each -> reaches(each.count()))
+                .sorted(Comparator.comparingLong(LogPoint::count))
+                .toList();
+        Frontier grown = within.isEmpty()
+                ? null
+                : tree != null ? tree.copy() : shared.apply(start.count()).orElse(null);
+        if (grown == null) {
+            return List.of();
+        }
+        List<LogPoint> found = new ArrayList<>();
+        for (LogPoint checkpoint : within) {
+            while (grown.size() < checkpoint.count()) {
+                grown.add(leaf(grown.size()));
+            }
+            if (Arrays.equals(grown.root(), checkpoint.bytes())) {
+                found.add(checkpoint);
+            }
+        }
+        return found;
     }
 }

@@ -40,7 +40,8 @@ final class UnfinishedFiles {
             if (chain.lookingAt()
                     && (partial.matches()
                             ? !names.contains(partial.group(1) + partial.group(2))
-                            : !chains.contains(chain.group() + "/") && chain.group(1).compareTo(began) >= 0)) {
+                            : !chains.contains(chain.group() + "/")
+                                    && chain.group(1).compareTo(began) >= 0)) {
                 found.add(chain.group());
             }
         }

@@ -140,8 +140,7 @@ public final class Coverage implements TokenStates {
             return Optional.of("governance");
         }
         book.ifPresent(state -> state.verify(tx));
-        return book.filter(state -> hasOtherEntries(tx, token, state))
-                .map(state -> "PINs, logins or key records");
+        return book.filter(state -> hasOtherEntries(tx, token, state)).map(state -> "PINs, logins or key records");
     }
 
     /**
@@ -238,7 +237,9 @@ public final class Coverage implements TokenStates {
                 .isPresent();
         if (isDue) {
             // The log vouches for them as they are now, so the next increment must have any that was changed outside.
-            coveredNames(tx, token).forEach(name -> tx.putEntry(token, name, tx.entry(token, name).orElseThrow()));
+            coveredNames(tx, token)
+                    .forEach(name ->
+                            tx.putEntry(token, name, tx.entry(token, name).orElseThrow()));
             objects.build(tx, token);
             tx.updateToken(marked(tx.token(token).orElseThrow()));
             cover(tx, token);

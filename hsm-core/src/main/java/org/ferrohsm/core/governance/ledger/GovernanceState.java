@@ -258,14 +258,19 @@ public final class GovernanceState {
     }
 
     /** Makes a row of the book what it is in the book of another history, which may lack it. */
-public void take(StoreWriter tx, String entry, GovernanceState other, StoreReader otherRows) {
- String name = RowSealer.rowName(entry);
- byte[] mark = other.mark(name);
- if (mark == null) { rows.remove(new CborValue.Text(name)); tx.removeEntry(token, entry); }
- else { rows.put(new CborValue.Text(name), new CborValue.Bytes(mark)); tx.putEntry(token, entry, other.verified(otherRows, name, mark)); }
-}
+    public void take(StoreWriter tx, String entry, GovernanceState other, StoreReader otherRows) {
+        String name = RowSealer.rowName(entry);
+        byte[] mark = other.mark(name);
+        if (mark == null) {
+            rows.remove(new CborValue.Text(name));
+            tx.removeEntry(token, entry);
+        } else {
+            rows.put(new CborValue.Text(name), new CborValue.Bytes(mark));
+            tx.putEntry(token, entry, other.verified(otherRows, name, mark));
+        }
+    }
 
-/** Takes a row away; nothing happens if there is none. */
+    /** Takes a row away; nothing happens if there is none. */
     public void remove(StoreWriter tx, StoreEntry<?> entry) {
         if (rows.remove(key(entry)) != null) {
             entry.remove(tx);

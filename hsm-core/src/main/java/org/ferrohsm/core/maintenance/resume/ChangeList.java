@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.maintenance.resume;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -12,9 +14,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.ferrohsm.audit.record.AuditRecord;
-import org.ferrohsm.audit.search.LoneRecord;
 import org.ferrohsm.audit.record.Impact;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import org.ferrohsm.audit.search.LoneRecord;
 
 /** Puts the changes of one history into words. */
 final class ChangeList {
@@ -34,12 +35,18 @@ final class ChangeList {
 
     static List<String> lines(List<AuditRecord> changes) {
         List<AuditRecord> shown = changes.stream().filter(ChangeList::isShown).toList();
-        Map<String, Long> counts = shown.stream().collect(Collectors.groupingBy(record -> record.event().operation(), TreeMap::new, Collectors.counting()));
+        Map<String, Long> counts = shown.stream()
+                .collect(Collectors.groupingBy(
+                        record -> record.event().operation(), TreeMap::new, Collectors.counting()));
         // The rare kinds are chosen first, so that a flood of new keys cannot hide a new policy.
         SortedMap<Long, String> chosen = new TreeMap<>();
         int room = LONGEST;
-        for (AuditRecord record : shown.stream().sorted(Comparator.comparing(each -> counts.getOrDefault(each.event().operation(), 0L))).toList()) {
-            String line = Instant.ofEpochMilli(record.wallMillis()).truncatedTo(ChronoUnit.SECONDS) + " " + sentence(record);
+        for (AuditRecord record : shown.stream()
+                .sorted(Comparator.comparing(
+                        each -> counts.getOrDefault(each.event().operation(), 0L)))
+                .toList()) {
+            String line =
+                    Instant.ofEpochMilli(record.wallMillis()).truncatedTo(ChronoUnit.SECONDS) + " " + sentence(record);
             room -= line.getBytes(UTF_8).length;
             if (room < 0) {
                 break;

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.maintenance.resume;
 
-import org.ferrohsm.store.api.StoreWriter;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -21,18 +21,18 @@ import org.ferrohsm.audit.log.TokenSummary;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.audit.record.Impact;
+import org.ferrohsm.core.backup.history.Trace;
 import org.ferrohsm.core.backup.restore.Baseline;
 import org.ferrohsm.core.backup.restore.Branch;
 import org.ferrohsm.core.backup.restore.ChainStates;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.backup.history.Trace;
 import org.ferrohsm.core.token.Sides;
 import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
 import org.ferrohsm.store.api.TokenStore;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** One other history with its rows, and the rows of the time before it parted from this one. */
 final class Comparison {
@@ -44,7 +44,8 @@ final class Comparison {
     private final List<AuditRecord> theirs;
     private final List<String> obstacles = new ArrayList<>();
     private Optional<TokenStore> theirRows = Optional.empty();
-    private Optional<TokenStore> baseRows = Optional.empty(); private Optional<String> whyUnread = Optional.empty();
+    private Optional<TokenStore> baseRows = Optional.empty();
+    private Optional<String> whyUnread = Optional.empty();
 
     Comparison(ResumeParts parts, Optional<Branch> branch, List<Trace> unknown) {
         this.parts = parts;
@@ -69,30 +70,50 @@ final class Comparison {
         ChainStates states = parts.watch().states(other);
         try {
             ChainStates.State state = states.at(other.chains().get(0));
-            if (state.rows().write(tx -> tx.tokens().stream().anyMatch(row -> differs(tx, row, state.logged().getOrDefault(row.id(), TokenSummary.NONE))))) {
+            if (state.rows()
+                    .write(tx -> tx.tokens().stream()
+                            .anyMatch(row ->
+                                    differs(tx, row, state.logged().getOrDefault(row.id(), TokenSummary.NONE))))) {
                 throw Fault.DATA_INVALID.because("its rows are not what its audit log says");
             }
             theirRows = Optional.of(state.rows());
         } catch (HsmException e) {
-            if (e.fault() != Fault.DATA_INVALID) { throw e; }
-whyUnread = Optional.ofNullable(e.getMessage());
-obstacles.add("its keys and rights, because its chain is damaged or does not open");
+            if (e.fault() != Fault.DATA_INVALID) {
+                throw e;
+            }
+            whyUnread = Optional.ofNullable(e.getMessage());
+            obstacles.add("its keys and rights, because its chain is damaged or does not open");
             return;
         }
-        baseRows = states.before(other.log(), other.since().count(), point -> isBase(other, point)).map(ChainStates.State::rows);
+        baseRows = states.before(other.log(), other.since().count(), point -> isBase(other, point))
+                .map(ChainStates.State::rows);
     }
 
     private boolean differs(StoreWriter tx, TokenRow token, TokenSummary logged) {
- try { parts.coverage().removeUncovered(tx, token.id()); return parts.coverage().compare(tx, token, logged).isPresent(); } catch (HsmException damaged) { return true; }
-}
+        try {
+            parts.coverage().removeUncovered(tx, token.id());
+            return parts.coverage().compare(tx, token, logged).isPresent();
+        } catch (HsmException damaged) {
+            return true;
+        }
+    }
 
-/** Why the other history's rows could not be read. */
-Optional<String> whyUnread() { return whyUnread; }
+    /** Why the other history's rows could not be read. */
+    Optional<String> whyUnread() {
+        return whyUnread;
+    }
 
-/** A file rarely ends exactly at the fork. An earlier one is as good if no key or right has changed in between. */
+    /** A file rarely ends exactly at the fork. An earlier one is as good if no key or right has changed in between. */
     private boolean isBase(Branch other, LogPoint point) {
-        return point.equals(other.since()) || (isFirstFork(other) && parts.store().read(tx -> changesAfter(tx, point))
-            .filter(changes -> changes.stream().noneMatch(record -> record.seq() < other.from().count() && Impact.of(record.event()).isLasting())).isPresent());
+        return point.equals(other.since())
+                || (isFirstFork(other)
+                        && parts.store()
+                                .read(tx -> changesAfter(tx, point))
+                                .filter(changes -> changes.stream()
+                                        .noneMatch(record -> record.seq()
+                                                        < other.from().count()
+                                                && Impact.of(record.event()).isLasting()))
+                                .isPresent());
     }
 
     private static boolean isFirstFork(Branch other) {
@@ -103,16 +124,19 @@ Optional<String> whyUnread() { return whyUnread; }
     private Optional<List<AuditRecord>> changesAfter(StoreReader tx, LogPoint point) {
         List<AuditRecord> changes = new ArrayList<>();
         return history.readAfter(tx, point, record -> {
-            if (Impact.of(record.event()).isChange()) {
-                changes.add(record);
-            }
-        }) ? Optional.of(changes) : Optional.empty();
+                    if (Impact.of(record.event()).isChange()) {
+                        changes.add(record);
+                    }
+                })
+                ? Optional.of(changes)
+                : Optional.empty();
     }
 
     /** The changes that only this history has; empty if they are not known. */
     Optional<List<AuditRecord>> ours(StoreReader tx) {
         return branch.filter(other -> other.relation() != Baseline.Relation.REPLACEMENT)
-            .flatMap(other -> changesAfter(tx, other.relation() == Baseline.Relation.SAME ? other.from() : LogPoint.START));
+                .flatMap(other ->
+                        changesAfter(tx, other.relation() == Baseline.Relation.SAME ? other.from() : LogPoint.START));
     }
 
     List<AuditRecord> theirs() {
@@ -139,8 +163,13 @@ Optional<String> whyUnread() { return whyUnread; }
 
     /** It stays the same while a copy goes on using keys, so that an approval stays good. */
     String id() {
-        Stream<String> changes = theirs.stream().filter(ChangeList::isShown).map(record -> HexFormat.of().formatHex(record.encode()));
-        Stream<String> points = Stream.concat(branch.map(other -> other.isComplete() ? other.since() : other.end()).stream(), unknown.stream().limit(1).map(Trace::point)).map(LogPoint::hash);
+        Stream<String> changes = theirs.stream()
+                .filter(ChangeList::isShown)
+                .map(record -> HexFormat.of().formatHex(record.encode()));
+        Stream<String> points = Stream.concat(
+                        branch.map(other -> other.isComplete() ? other.since() : other.end()).stream(),
+                        unknown.stream().limit(1).map(Trace::point))
+                .map(LogPoint::hash);
         MessageDigest digest = HostJce.sha256();
         Stream.concat(changes, points).forEach(part -> digest.update(part.getBytes(UTF_8)));
         return HexFormat.of().formatHex(digest.digest());
@@ -148,18 +177,42 @@ Optional<String> whyUnread() { return whyUnread; }
 
     /** Gives {@code work} a plan for each token of either history, and the other's rows. Both are good only until it returns. */
     <T> T plan(StoreReader tx, boolean takes, BiFunction<List<TokenPlan>, Optional<StoreReader>, T> work) {
-        return reading(theirRows, other -> reading(baseRows, base -> {
-            // Without a chain from before the fork, a token that this history has left alone is its own base.
-            Optional<List<AuditRecord>> ours = base.isEmpty() && branch.filter(Comparison::isFirstFork).isPresent() ? ours(tx) : Optional.empty();
-            Map<UUID, TokenRow> tokens = new LinkedHashMap<>();
-            Stream.concat(Stream.of(tx), other.stream()).flatMap(side -> side.tokens().stream()).forEach(row -> tokens.putIfAbsent(row.id(), row));
-            return work.apply(tokens.values().stream().map(row -> new TokenPlan(parts, this, tx, row,
-                other.map(rows -> new Sides(row.id(), tx, rows, base.or(() -> ours.filter(changes -> isUntouched(row.id(), changes)).map(any -> tx)))), takes)).toList(), other);
-        }));
+        return reading(
+                theirRows,
+                other -> reading(baseRows, base -> {
+                    // Without a chain from before the fork, a token that this history has left alone is its own base.
+                    Optional<List<AuditRecord>> ours = base.isEmpty()
+                                    && branch.filter(Comparison::isFirstFork).isPresent()
+                            ? ours(tx)
+                            : Optional.empty();
+                    Map<UUID, TokenRow> tokens = new LinkedHashMap<>();
+                    Stream.concat(Stream.of(tx), other.stream())
+                            .flatMap(side -> side.tokens().stream())
+                            .forEach(row -> tokens.putIfAbsent(row.id(), row));
+                    return work.apply(
+                            tokens.values().stream()
+                                    .map(row -> new TokenPlan(
+                                            parts,
+                                            this,
+                                            tx,
+                                            row,
+                                            other.map(rows -> new Sides(
+                                                    row.id(),
+                                                    tx,
+                                                    rows,
+                                                    base.or(() -> ours.filter(changes -> isUntouched(row.id(), changes))
+                                                            .map(any -> tx)))),
+                                            takes))
+                                    .toList(),
+                            other);
+                }));
     }
 
     private static boolean isUntouched(UUID token, List<AuditRecord> changes) {
-        return changes.stream().map(AuditRecord::event).noneMatch(event -> token.equals(event.token()) && Impact.of(event).isLasting());
+        return changes.stream()
+                .map(AuditRecord::event)
+                .noneMatch(
+                        event -> token.equals(event.token()) && Impact.of(event).isLasting());
     }
 
     private static <T> T reading(Optional<TokenStore> rows, Function<Optional<StoreReader>, T> work) {

@@ -18,5 +18,16 @@ import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.TokenRow;
 
 /** What resuming a store needs. {@code describe} opens the row of a token in any history. */
-public record ResumeParts(Transactions store, HistoryWatch watch, Anchoring anchoring, Checkpoints checkpoints, Governance governance, Coverage coverage,
-  StateRoot stateRoot, Slots slots, KeyStates states, KeyBindings bindings, Function<TokenRow, TokenDescription> describe, Clock clock) {}
+public record ResumeParts(
+        Transactions store,
+        HistoryWatch watch,
+        Anchoring anchoring,
+        Checkpoints checkpoints,
+        Governance governance,
+        Coverage coverage,
+        StateRoot stateRoot,
+        Slots slots,
+        KeyStates states,
+        KeyBindings bindings,
+        Function<TokenRow, TokenDescription> describe,
+        Clock clock) {}

@@ -9,11 +9,11 @@ import java.util.stream.Stream;
 import org.ferrohsm.audit.record.LogFork;
 import org.ferrohsm.core.admin.OtherHistory;
 import org.ferrohsm.core.backup.history.Divergence;
+import org.ferrohsm.core.backup.history.Trace;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.Requester;
 import org.ferrohsm.core.governance.Resumption;
 import org.ferrohsm.core.governance.StorePolicyEnforcer;
-import org.ferrohsm.core.backup.history.Trace;
 import org.ferrohsm.core.token.Role;
 import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.crypto.engine.RunningCall;
@@ -24,9 +24,22 @@ import org.ferrohsm.store.api.StoreWriter;
 public record ResumeService(ResumeParts parts) {
     /** See {@link org.ferrohsm.core.admin.StoreOperations#otherHistory}. */
     public Optional<OtherHistory> describe() {
-        return compare().map(other -> parts.store().read(tx -> other.plan(tx, true, (plans, rows) -> new OtherHistory(
-            other.id(), summary(other), ChangeList.lines(other.theirs()), other.ours(tx).map(ChangeList::lines).orElse(List.of()), obstacles(other, plans),
-            plans.stream().filter(TokenPlan::needsLogin).map(plan -> (long) plan.description.slot()).toList(), other.canBeTaken()))));
+        return compare()
+                .map(other -> parts.store()
+                        .read(tx -> other.plan(
+                                tx,
+                                true,
+                                (plans, rows) -> new OtherHistory(
+                                        other.id(),
+                                        summary(other),
+                                        ChangeList.lines(other.theirs()),
+                                        other.ours(tx).map(ChangeList::lines).orElse(List.of()),
+                                        obstacles(other, plans),
+                                        plans.stream()
+                                                .filter(TokenPlan::needsLogin)
+                                                .map(plan -> (long) plan.description.slot())
+                                                .toList(),
+                                        other.canBeTaken()))));
     }
 
     private List<String> summary(Comparison other) {
@@ -36,13 +49,19 @@ public record ResumeService(ResumeParts parts) {
             lines.add("that history is in the chain " + branch.chains().get(0).chain() + " of " + branch.place());
         });
         other.unknown.stream().limit(1).map(Trace::sentence).forEach(lines::add);
-        other.whyUnread().ifPresent(lines::add); lines.addAll(parts.watch().unread());
+        other.whyUnread().ifPresent(lines::add);
+        lines.addAll(parts.watch().unread());
         lines.addAll(parts.watch().doubts());
         return lines;
     }
 
     private static List<String> obstacles(Comparison other, List<TokenPlan> plans) {
-        return Stream.concat(other.obstacles().stream(), plans.stream().flatMap(plan -> plan.obstacles().stream().map(what -> "in " + plan.title() + ", " + what))).toList();
+        return Stream.concat(
+                        other.obstacles().stream(),
+                        plans.stream()
+                                .flatMap(plan ->
+                                        plan.obstacles().stream().map(what -> "in " + plan.title() + ", " + what)))
+                .toList();
     }
 
     /** Of several histories, it takes the longest. Records that no place has go with it. */
@@ -52,7 +71,9 @@ public record ResumeService(ResumeParts parts) {
         parts.anchoring().deliver();
         Divergence found = parts.watch().look(true);
         if (!found.olderNodes().isEmpty()) {
-            throw Fault.ACTION_PROHIBITED.because("the node " + found.olderNodes().get(0) + " is too old to go on after another history: stop it, and upgrade it");
+            throw Fault.ACTION_PROHIBITED.because(
+                    "the node " + found.olderNodes().get(0)
+                            + " is too old to go on after another history: stop it, and upgrade it");
         }
         List<Divergence.Explained> open = found.open();
         if (open.isEmpty() && found.unknown().isEmpty()) {
@@ -61,31 +82,53 @@ public record ResumeService(ResumeParts parts) {
             });
             return Optional.empty();
         }
-        return Optional.of(new Comparison(parts, open.stream().map(Divergence.Explained::branch).findFirst(), found.unknown()));
+        return Optional.of(new Comparison(
+                parts, open.stream().map(Divergence.Explained::branch).findFirst(), found.unknown()));
     }
 
     /** See {@link org.ferrohsm.core.admin.StoreOperations#resume}. */
     public void resume(Requester requester, String id, OtherHistory.Choice choice, List<TokenAccess> logins) {
-        Comparison other = compare().filter(found -> found.id().equals(id)).orElseThrow(() -> Fault.FUNCTION_FAILED.because(
-            "the other history is no longer the one that was shown: stop every copy of the store, and try again"));
+        Comparison other = compare()
+                .filter(found -> found.id().equals(id))
+                .orElseThrow(
+                        () -> Fault.FUNCTION_FAILED.because(
+                                "the other history is no longer the one that was shown: stop every copy of the store, and try again"));
         boolean takes = choice != OtherHistory.Choice.SET_ASIDE;
-        StorePolicyEnforcer.throwAll(parts.store().write(tx -> other.plan(tx, takes, (plans, rows) -> {
-            requirePossible(other, plans, choice, logins);
-            return plans.stream().filter(TokenPlan::needsVotes)
-                .flatMap(plan -> plan.resumption(requester).ask(tx, rows.filter(any -> plan.needsOtherVotes())).map(refusal -> refusal.withPrefix("in " + plan.title() + ", ")).stream()).toList();
-        })));
-        parts.watch().settle(other.branch, other.unknown, takes ? LogFork.Outcome.TAKEN : LogFork.Outcome.ASIDE, requester.actor(),
-            settlement -> parts.store().write(tx -> other.plan(tx, takes, (plans, rows) -> {
-                requirePossible(other, plans, choice, logins);
-                plans.forEach(plan -> apply(tx, plan, plan.resumption(requester), rows, logins));
-                settlement.accept(tx);
-                return true;
-            })));
+        StorePolicyEnforcer.throwAll(parts.store()
+                .write(tx -> other.plan(tx, takes, (plans, rows) -> {
+                    requirePossible(other, plans, choice, logins);
+                    return plans.stream()
+                            .filter(TokenPlan::needsVotes)
+                            .flatMap(plan -> plan
+                                    .resumption(requester)
+                                    .ask(tx, rows.filter(any -> plan.needsOtherVotes()))
+                                    .map(refusal -> refusal.withPrefix("in " + plan.title() + ", "))
+                                    .stream())
+                            .toList();
+                })));
+        parts.watch()
+                .settle(
+                        other.branch,
+                        other.unknown,
+                        takes ? LogFork.Outcome.TAKEN : LogFork.Outcome.ASIDE,
+                        requester.actor(),
+                        settlement -> parts.store()
+                                .write(tx -> other.plan(tx, takes, (plans, rows) -> {
+                                    requirePossible(other, plans, choice, logins);
+                                    plans.forEach(plan -> apply(tx, plan, plan.resumption(requester), rows, logins));
+                                    settlement.accept(tx);
+                                    return true;
+                                })));
         // Until an anchor or a place has this, another rewind would undo it unnoticed.
         parts.anchoring().deliver(parts.checkpoints().make());
     }
 
-    private static void apply(StoreWriter tx, TokenPlan plan, Resumption resumption, Optional<StoreReader> theirs, List<TokenAccess> logins) {
+    private static void apply(
+            StoreWriter tx,
+            TokenPlan plan,
+            Resumption resumption,
+            Optional<StoreReader> theirs,
+            List<TokenAccess> logins) {
         if (plan.needsOtherVotes()) {
             theirs.ifPresent(rows -> resumption.requireVotesOf(tx, rows));
         }
@@ -96,16 +139,23 @@ public record ResumeService(ResumeParts parts) {
     }
 
     private static Optional<TokenAccess> login(TokenPlan plan, List<TokenAccess> logins) {
-        return logins.stream().filter(login -> login.token().equals(plan.token) && login.role() == Role.USER).findFirst();
+        return logins.stream()
+                .filter(login -> login.token().equals(plan.token) && login.role() == Role.USER)
+                .findFirst();
     }
 
-    private static void requirePossible(Comparison other, List<TokenPlan> plans, OtherHistory.Choice choice, List<TokenAccess> logins) {
+    private static void requirePossible(
+            Comparison other, List<TokenPlan> plans, OtherHistory.Choice choice, List<TokenAccess> logins) {
         choice.requirePossible(other.canBeTaken(), obstacles(other, plans));
         for (TokenPlan plan : plans) {
             if (plan.needsOtherVotes() && other.whyUnread().isPresent()) {
-throw Fault.ACTION_PROHIBITED.because("the other history has changed the policy or the approvers of " + plan.title() + ", so votes here are not enough while its chain cannot be read: mend the chain, or restore (docs/runbooks/history.md)"); }
-if (plan.needsLogin() && login(plan, logins).isEmpty()) {
-                throw Fault.USER_NOT_LOGGED_IN.because("moving destroyed keys to the trash needs the user PIN of " + plan.title());
+                throw Fault.ACTION_PROHIBITED.because(
+                        "the other history has changed the policy or the approvers of " + plan.title()
+                                + ", so votes here are not enough while its chain cannot be read: mend the chain, or restore (docs/runbooks/history.md)");
+            }
+            if (plan.needsLogin() && login(plan, logins).isEmpty()) {
+                throw Fault.USER_NOT_LOGGED_IN.because(
+                        "moving destroyed keys to the trash needs the user PIN of " + plan.title());
             }
         }
     }

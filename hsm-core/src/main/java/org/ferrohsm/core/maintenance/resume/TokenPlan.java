@@ -44,23 +44,37 @@ final class TokenPlan {
     private final Comparison comparison;
     private final List<AuditRecord> changes;
     private final boolean takes;
-    private final boolean exists; private final boolean hasOtherRules;
+    private final boolean exists;
+    private final boolean hasOtherRules;
     private final Set<String> obstacles = new LinkedHashSet<>();
     private Optional<Merge> merge = Optional.empty();
     private Optional<TokenRow> added = Optional.empty();
 
     /** {@code sides} is empty if the other history's rows are not known. */
-    TokenPlan(ResumeParts parts, Comparison comparison, StoreReader tx, TokenRow row, Optional<Sides> sides, boolean takes) {
+    TokenPlan(
+            ResumeParts parts,
+            Comparison comparison,
+            StoreReader tx,
+            TokenRow row,
+            Optional<Sides> sides,
+            boolean takes) {
         this.parts = parts;
         this.comparison = comparison;
         this.token = row.id();
         this.description = parts.describe().apply(row);
-        this.changes = comparison.theirs().stream().filter(record -> token.equals(record.event().token())).toList();
+        this.changes = comparison.theirs().stream()
+                .filter(record -> token.equals(record.event().token()))
+                .toList();
         this.takes = takes;
         this.exists = tx.token(token).isPresent();
-        this.hasOtherRules = has(AuditAction.POLICY_CHANGE) || has(AuditAction.PEOPLE_CHANGE)
- || (exists && !comparison.isComplete() && sides.map(Sides::swapped).filter(BookMerge::hasOwnRules).isPresent());
-if (takes && isConcerned()) {
+        this.hasOtherRules = has(AuditAction.POLICY_CHANGE)
+                || has(AuditAction.PEOPLE_CHANGE)
+                || (exists
+                        && !comparison.isComplete()
+                        && sides.map(Sides::swapped)
+                                .filter(BookMerge::hasOwnRules)
+                                .isPresent());
+        if (takes && isConcerned()) {
             sides.ifPresent(this::plan);
         }
     }
@@ -82,17 +96,26 @@ if (takes && isConcerned()) {
             if (added.isEmpty()) {
                 obstacles.add(isNew ? "another token has its slot or its label here" : "it has been deleted here");
             }
-        } else if (has(AuditAction.TOKEN_INIT) || !parts.describe().apply(theirs).initialisation().equals(description.initialisation())) {
+        } else if (has(AuditAction.TOKEN_INIT)
+                || !parts.describe().apply(theirs).initialisation().equals(description.initialisation())) {
             obstacles.add("one of the histories has initialised it again, which erases its keys");
         } else {
-            planRows(sides, Optional.of(theirs).filter(row -> before.map(parts.describe()).equals(Optional.of(description)) && !parts.describe().apply(row).equals(description)));
+            planRows(
+                    sides,
+                    Optional.of(theirs)
+                            .filter(row -> before.map(parts.describe()).equals(Optional.of(description))
+                                    && !parts.describe().apply(row).equals(description)));
         }
     }
 
     private void planRows(Sides sides, Optional<TokenRow> row) {
         boolean hasOwnPolicy = BookMerge.hasOwnPolicy(sides);
         ObjectMerge objects = new ObjectMerge(sides, hasOwnPolicy);
-        Merge all = new Merge(objects, new EntryMerge(sides, parts.bindings(), hasOwnPolicy), new BookMerge(sides, objects.hasOwnAdditions()), row);
+        Merge all = new Merge(
+                objects,
+                new EntryMerge(sides, parts.bindings(), hasOwnPolicy),
+                new BookMerge(sides, objects.hasOwnAdditions()),
+                row);
         merge = Optional.of(all);
         if (all.book.leavesRules()) {
             obstacles.add("its policy and approvers, because this store has got others, or new keys, since");
@@ -100,9 +123,15 @@ if (takes && isConcerned()) {
         all.book.left().forEach(name -> obstacles.add(ShownText.quoted(name) + ", which both have changed"));
         all.entries.left().forEach(kind -> obstacles.add(wording(kind) + ", which both have changed"));
         Map<UUID, String> labels = new HashMap<>();
-        changes.stream().map(AuditRecord::event).forEach(event -> event.text("label").ifPresent(label -> labels.put(event.object(), ShownText.quoted(label))));
-        objects.left().forEach(id -> obstacles.add("the object " + labels.getOrDefault(id, id.toString())
-            + (hasOwnPolicy ? ", because this store has got another policy since" : ", because both have made or changed an object of its name")));
+        changes.stream()
+                .map(AuditRecord::event)
+                .forEach(event ->
+                        event.text("label").ifPresent(label -> labels.put(event.object(), ShownText.quoted(label))));
+        objects.left()
+                .forEach(id -> obstacles.add("the object " + labels.getOrDefault(id, id.toString())
+                        + (hasOwnPolicy
+                                ? ", because this store has got another policy since"
+                                : ", because both have made or changed an object of its name")));
     }
 
     private static String wording(EntryKind kind) {
@@ -115,7 +144,9 @@ if (takes && isConcerned()) {
     }
 
     private boolean has(AuditAction action) {
-        return changes.stream().map(AuditRecord::event).anyMatch(event -> event.is(action) || event.text("taken").equals(Optional.of(action.name())));
+        return changes.stream()
+                .map(AuditRecord::event)
+                .anyMatch(event -> event.is(action) || event.text("taken").equals(Optional.of(action.name())));
     }
 
     String title() {
@@ -125,7 +156,10 @@ if (takes && isConcerned()) {
     /** What cannot be taken. */
     List<String> obstacles() {
         int more = obstacles.size() - MOST_OBSTACLES;
-        return Stream.concat(obstacles.stream().limit(MOST_OBSTACLES), more > 0 ? Stream.of(more + " more objects or rows") : Stream.empty()).toList();
+        return Stream.concat(
+                        obstacles.stream().limit(MOST_OBSTACLES),
+                        more > 0 ? Stream.of(more + " more objects or rows") : Stream.empty())
+                .toList();
     }
 
     boolean needsLogin() {
@@ -134,8 +168,16 @@ if (takes && isConcerned()) {
 
     /** Taking suspensions, ends of credentials and counts allows nothing, so it needs no votes. */
     boolean needsVotes() {
-        return exists && isConcerned() && (!takes || !obstacles.isEmpty() || !comparison.isComplete() || !comparison.isUnderOwnRoot()
-            || changes.stream().map(AuditRecord::event).anyMatch(event -> Impact.of(event) == Impact.CHANGE || event.detail().containsKey("break-glass")));
+        return exists
+                && isConcerned()
+                && (!takes
+                        || !obstacles.isEmpty()
+                        || !comparison.isComplete()
+                        || !comparison.isUnderOwnRoot()
+                        || changes.stream()
+                                .map(AuditRecord::event)
+                                .anyMatch(event -> Impact.of(event) == Impact.CHANGE
+                                        || event.detail().containsKey("break-glass")));
     }
 
     /** Whether the other history has a policy or people that this one does not get. */
@@ -144,15 +186,28 @@ if (takes && isConcerned()) {
     }
 
     /** Whether something is dropped of a history that has another policy or other people, who then have a say. */
-boolean needsOtherVotes() { return dropsRules() || (exists && hasOtherRules && needsVotes() && !(obstacles.isEmpty() && comparison.unknown.isEmpty())); }
+    boolean needsOtherVotes() {
+        return dropsRules()
+                || (exists && hasOtherRules && needsVotes() && !(obstacles.isEmpty() && comparison.unknown.isEmpty()));
+    }
 
-Resumption resumption(Requester requester) {
-        List<String> dropped = Stream.concat(comparison.obstacles().stream().filter(any -> takes || !comparison.isComplete()), obstacles().stream()).toList();
-        String text = (takes ? "take the changes of another history of the store" : "go on without another history of the store, and DROP its changes")
-            + changes.stream().map(AuditRecord::node).distinct().limit(5).map(node -> ", made on " + ShownText.quoted(node)).collect(Collectors.joining())
-            + (changes.isEmpty() ? "" : ": " + String.join("; ", ChangeList.lines(changes)))
-            + (dropped.isEmpty() ? "" : ". NOT taken: " + String.join("; ", dropped))
-            + (needsLogin() ? ". Keys that it has destroyed go to the trash" : "");
+    Resumption resumption(Requester requester) {
+        List<String> dropped = Stream.concat(
+                        comparison.obstacles().stream().filter(any -> takes || !comparison.isComplete()),
+                        obstacles().stream())
+                .toList();
+        String text = (takes
+                        ? "take the changes of another history of the store"
+                        : "go on without another history of the store, and DROP its changes")
+                + changes.stream()
+                        .map(AuditRecord::node)
+                        .distinct()
+                        .limit(5)
+                        .map(node -> ", made on " + ShownText.quoted(node))
+                        .collect(Collectors.joining())
+                + (changes.isEmpty() ? "" : ": " + String.join("; ", ChangeList.lines(changes)))
+                + (dropped.isEmpty() ? "" : ". NOT taken: " + String.join("; ", dropped))
+                + (needsLogin() ? ". Keys that it has destroyed go to the trash" : "");
         return new Resumption(parts.governance(), token, requester, text, comparison.id());
     }
 
@@ -167,8 +222,15 @@ Resumption resumption(Requester requester) {
         });
         if (exists || added.isPresent()) {
             Set<UUID> left = new HashSet<>(merge.map(all -> all.objects.left()).orElse(List.of()));
-            resumption.finish(tx, merge.map(Merge::book), added.isPresent(),
-                changes.stream().filter(ChangeList::isShown).map(change -> record(resumption, change, left)).toList(), parts.stateRoot().current(tx, token));
+            resumption.finish(
+                    tx,
+                    merge.map(Merge::book),
+                    added.isPresent(),
+                    changes.stream()
+                            .filter(ChangeList::isShown)
+                            .map(change -> record(resumption, change, left))
+                            .toList(),
+                    parts.stateRoot().current(tx, token));
         }
     }
 
@@ -176,10 +238,18 @@ Resumption resumption(Requester requester) {
     private AuditEvent.Builder record(Resumption resumption, AuditRecord change, Set<UUID> left) {
         AuditEvent was = change.event();
         boolean isOfRules = was.is(AuditAction.POLICY_CHANGE) || was.is(AuditAction.PEOPLE_CHANGE);
-        boolean isTaken = (merge.isPresent() || added.isPresent()) && !left.contains(was.object()) && !was.is(AuditAction.SEAL_CHANGE) && !(isOfRules && dropsRules());
-        AuditEvent.Builder event = resumption.event().detail(isTaken ? "taken" : "dropped", was.text("taken").orElse(was.operation()))
-            .detail("change", ChangeList.sentence(change)).detail("record", change.seq());
+        boolean isTaken = (merge.isPresent() || added.isPresent())
+                && !left.contains(was.object())
+                && !was.is(AuditAction.SEAL_CHANGE)
+                && !(isOfRules && dropsRules());
+        AuditEvent.Builder event = resumption
+                .event()
+                .detail(isTaken ? "taken" : "dropped", was.text("taken").orElse(was.operation()))
+                .detail("change", ChangeList.sentence(change))
+                .detail("record", change.seq());
         Stream.of("label", "role", "user").forEach(name -> was.text(name).ifPresent(text -> event.detail(name, text)));
-        return was.object() == null ? event : event.object(was.object(), Objects.requireNonNullElse(was.objectVersion(), 0L));
+        return was.object() == null
+                ? event
+                : event.object(was.object(), Objects.requireNonNullElse(was.objectVersion(), 0L));
     }
 }

@@ -125,7 +125,9 @@ final class KnownKeys implements AutoCloseable {
      */
     boolean isAuthentic(RootEntry entry) {
         return entry.hasMac()
-                || Stream.concat(Stream.of(opened), verified.stream().map(RootKeys::entry).filter(RootEntry::hasMac))
+                || Stream.concat(
+                                Stream.of(opened),
+                                verified.stream().map(RootKeys::entry).filter(RootEntry::hasMac))
                         .flatMap(known -> known.slots().stream())
                         .anyMatch(slot -> entry.isEncodedAs(slot.wrappedRoot()));
     }

@@ -202,5 +202,8 @@ public final class LayeredStore extends StoreLayer {
         }
     }
 
-@Override public int rewinds() { return longest.rewinds(); }
+    @Override
+    public int rewinds() {
+        return longest.rewinds();
+    }
 }
