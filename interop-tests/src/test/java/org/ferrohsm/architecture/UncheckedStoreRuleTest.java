@@ -52,6 +52,10 @@ class UncheckedStoreRuleTest {
             # They copy rows into backups, and compare them with the log or with the notes of their changes themselves.
             backup.continuous: ChangeNotes ContinuousBackups FullBackups Increments PlaceProblem PlaceRows PlaceSender Retention SealReceipts SenderParts
             maintenance: BackupService
+            # They compare the log with other histories, and authenticate what they read themselves.
+            backup.history: HistoryRows HistoryWatch Settlements
+            backup.restore: ChainStates
+            maintenance.resume: Comparison
             # They read the source of a recovery, which no log of this store vouches for.
             maintenance: RecoveryService RecoverySource
             named: KeyRecovery LostKey LostRows

@@ -290,7 +290,8 @@ class CheckpointsTest {
         Path file = Files.writeString(folder.resolve("forged"), note.replaceFirst("\n[0-9]+\n", "\n999999\n") + note);
         VerifyReport report = verify(store, checkpoints.publicKeys(), file);
         assertEquals(
-                List.of(new VerifyReport.Comparison(file.toString(), true, 1, report.count(), 0, 1, 0)), report.anchors());
+                List.of(new VerifyReport.Comparison(file.toString(), true, 1, report.count(), 0, 1, 0)),
+                report.anchors());
         assertFound(Damage.CHECKPOINT_INVALID, report.count(), verify(file));
     }
 

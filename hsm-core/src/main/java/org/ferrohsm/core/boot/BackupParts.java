@@ -104,14 +104,7 @@ final class BackupParts {
     }
 
     private void tryChain(Place place, String chainPrefix, Progress progress) {
-        try (SecretBytes none = SecretBytes.adopt(new byte[0])) {
-            BackupTrial.run(
-                    place,
-                    new Selection(chainPrefix, Until.END, false),
-                    new EarlierRoots(store.keys(), none, config.unsealer()),
-                    scratch(),
-                    progress);
-        }
+        BackupTrial.run(place, new Selection(chainPrefix, Until.END, false), new EarlierRoots(store.keys(), config.unsealer()), scratch(), progress);
     }
 
     /** A node of a cluster that has never written a backup does not have this folder yet. */

@@ -80,7 +80,7 @@ public final class HealthService {
                 entries.removeIf(entry -> entry.name().equals(EntryKind.OPENPGP_EXPIRIES.entryName()));
             }
             entries.forEach(entry ->
-                    entry.stored(tx).ifPresent(sealed -> Arrays.fill(rows.open(entry.name(), sealed), (byte) 0)));
+                    entry.stored(tx).ifPresent(stored -> Arrays.fill(rows.open(entry.name(), stored), (byte) 0)));
             return true;
         });
     }

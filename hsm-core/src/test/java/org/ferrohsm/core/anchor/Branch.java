@@ -34,7 +34,8 @@ enum Branch {
     /** The size of its largest checkpoint among {@code notes}. */
     long newest(List<SignedNote> notes) {
         return notes.stream()
-                .filter(note -> note.text().equals(at(note.claimedSize(ORIGIN)).checkpoint.text()))
+                .filter(note -> note.text()
+                        .equals(at(note.claimedSize(ORIGIN)).checkpoint.text()))
                 .mapToLong(note -> note.claimedSize(ORIGIN))
                 .max()
                 .orElse(0);

@@ -125,7 +125,8 @@ class ClosedAnchorTest {
                 assertReads(3, verify(log, copies, List.of()));
                 assertEquals(
                         List.of(),
-                        copies.compareWithEarlierRuns(log.log.id(), 1000, List.of()).lost());
+                        copies.compareWithEarlierRuns(log.log.id(), 1000, List.of())
+                                .lost());
             }
             assertEquals(List.of(), pruning(log).closeAnchors());
             assertEquals(3, closedFiles().size());

@@ -78,7 +78,8 @@ class ForkedAnchorTest {
     void a_receipt_does_not_replace_that_of_the_other_history() throws Exception {
         Receipts receipts = new Receipts(folder.resolve("tsa-01"));
         for (Branch branch : List.of(THEIRS, OURS, OURS)) {
-            receipts.keepCheckpoint(branch.at(5).checkpoint(), branch.at(5).note().format().getBytes(UTF_8));
+            receipts.keepCheckpoint(
+                    branch.at(5).checkpoint(), branch.at(5).note().format().getBytes(UTF_8));
             receipts.keep(branch.at(5).checkpoint(), "tsr", new byte[1]);
         }
         assertEquals(4, Receipts.before(folder, 6).size());

@@ -165,7 +165,8 @@ class ObjectStoreAnchorTest {
     void a_name_that_another_history_has_taken_is_not_overwritten_and_loses_no_checkpoint() throws Exception {
         try (Peer peer = new Peer(this::answer);
                 AnchoredLog log = new AnchoredLog(folder, "")) {
-            Anchor bucket = Anchors.of(List.of("s3:" + peer.url() + "/bucket"), log.settings()).get(0);
+            Anchor bucket = Anchors.of(List.of("s3:" + peer.url() + "/bucket"), log.settings())
+                    .get(0);
             ForkedAnchorTest.assertFindsBothHistories(bucket, bucket);
             Branch.OURS.send(bucket, 12, 12);
             mayRead = false;

@@ -40,7 +40,8 @@ class RoundTest {
     void a_bug_while_asking_is_answered_with_its_id_and_is_not_blamed_on_the_co_signer(@TempDir Path folder) {
         RuntimeException bug = new NumberFormatException("pin-4711");
         Duration limit = Duration.ofMinutes(1);
-        try (Links links = new Links(() -> folder, () -> Proxies.NONE, limit, new SecureRandom(), FailureLog.NONE, false)) {
+        try (Links links =
+                new Links(() -> folder, () -> Proxies.NONE, limit, new SecureRandom(), FailureLog.NONE, false)) {
             List<Card> members = List.of(new Card("north", new UUID(0, 0), ""));
 
             Answer answer = new Round(links, members, System.nanoTime() + limit.toNanos(), member -> {

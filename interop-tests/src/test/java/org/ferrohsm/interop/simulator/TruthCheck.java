@@ -106,7 +106,10 @@ final class TruthCheck {
         if (anchored > last.seq()) {
             return;
         }
-        if (world.site.nodes.stream().anyMatch(TruthCheck::isReady)) {
+        if (world.site.nodes.stream().allMatch(node -> node.isRunning() && !node.runtime().auditLog().hold().isNone())) {
+// Changes and approved uses wait, and the anchor keeps the other history at its end.
+return; }
+if (world.site.nodes.stream().anyMatch(TruthCheck::isReady)) {
             world.fail(
                     Check.QUORUM,
                     "a node works on although its anchor gets no checkpoints",

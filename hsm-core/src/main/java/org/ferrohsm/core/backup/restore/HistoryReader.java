@@ -74,7 +74,7 @@ public final class HistoryReader {
             Place place, Supplier<RootKeys> keys, Supplier<SealKeySource> unsealer, Supplier<Path> scratch) {
         this.place = place;
         this.keys = keys;
-        this.seals = () -> new EarlierRoots(keys.get(), SecretBytes.adopt(new byte[0]), unsealer.get());
+        this.seals = () -> new EarlierRoots(keys.get(), unsealer.get());
         this.scratch = scratch;
     }
 

@@ -142,7 +142,7 @@ public final class TokenRows {
             records.check(tx, token, id(kind, name));
         } else if (kind.sealing() == EntryKind.Sealing.GOVERNANCE_KEY
                 && book.filter(state -> state.lists(name)).isEmpty()) {
-            tx.entry(token, name).ifPresent(sealed -> sealer.open(token, RowSealer.rowName(name), sealed));
+            tx.entry(token, name).ifPresent(stored -> sealer.open(token, RowSealer.rowName(name), stored));
         }
     }
 

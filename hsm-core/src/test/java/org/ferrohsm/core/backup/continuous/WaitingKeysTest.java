@@ -96,13 +96,16 @@ class WaitingKeysTest {
             store.unmount(fixture);
             fixture.hsm.store().write(tx -> {
                 saving.note(tx, tx.tokens().get(0).id(), key);
-                return fixture.hsm.auditLog().append(tx, AuditEvent.of(AuditAction.LOGIN).build());
+                return fixture.hsm
+                        .auditLog()
+                        .append(tx, AuditEvent.of(AuditAction.LOGIN).build());
             });
             store.tamper(tx -> tx.removeEntry(Scopes.STORE, "audit.unsaved." + key));
 
             assertEquals(
                     Optional.of(Reason.NOT_SAVED),
-                    assertThrows(HsmException.class, () -> saving.requireUsable(key)).reason());
+                    assertThrows(HsmException.class, () -> saving.requireUsable(key))
+                            .reason());
             store.mount();
             BackedUpStore.save(fixture);
             saving.requireUsable(key);
@@ -128,9 +131,13 @@ class WaitingKeysTest {
                             .put(Cka.CKA_TOKEN, true)
                             .put(Cka.CKA_DERIVE, true)
                             .put(PolicyTags.ATTRIBUTE, "release"));
-            Template stored = Template.builder().put(Cka.CKA_SENSITIVE, true).put(Cka.CKA_EXTRACTABLE, false).put(Cka.CKA_TOKEN, true).build();
-            Runnable derive =
-                    () -> fixture.hsm.keys().derive(session, MechanismCall.of(Ckm.CKM_SHA256_KEY_DERIVATION), base, stored);
+            Template stored = Template.builder()
+                    .put(Cka.CKA_SENSITIVE, true)
+                    .put(Cka.CKA_EXTRACTABLE, false)
+                    .put(Cka.CKA_TOKEN, true)
+                    .build();
+            Runnable derive = () ->
+                    fixture.hsm.keys().derive(session, MechanismCall.of(Ckm.CKM_SHA256_KEY_DERIVATION), base, stored);
             Runnable approve = () -> {
                 UUID request = GovernedToken.refused(derive);
                 token.approve(request, token.alice);
@@ -142,7 +149,9 @@ class WaitingKeysTest {
             approve.run();
 
             store.unmount(fixture);
-            assertEquals(Optional.of(Reason.NOT_SAVED), assertThrows(HsmException.class, derive::run).reason());
+            assertEquals(
+                    Optional.of(Reason.NOT_SAVED),
+                    assertThrows(HsmException.class, derive::run).reason());
             store.mount();
             BackedUpStore.save(fixture);
             assertEquals(3, store.restoredObjects().size());
