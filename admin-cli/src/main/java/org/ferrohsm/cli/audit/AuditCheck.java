@@ -177,9 +177,11 @@ public final class AuditCheck extends Verb {
     private Period disclosure(ProofReader file, List<Samples.Sample> samples) {
         Disclosure disclosure = Disclosure.check(file, samples, count, new SecureRandom());
         String records = PeriodOptions.number(disclosure.period().records());
-        String verdict = disclosure.period().lostRecords().isPresent() ? "OK, but records can be lost: " : "OK: complete: " + records + " of ";
-        lines.add(verdict + records + " records of log " + file.log() + ", "
-                + PeriodOptions.span(disclosure.period()) + ".");
+        String verdict = disclosure.period().lostRecords().isPresent()
+                ? "OK, but records can be lost: "
+                : "OK: complete: " + records + " of ";
+        lines.add(verdict + records + " records of log " + file.log() + ", " + PeriodOptions.span(disclosure.period())
+                + ".");
         fields.put(
                 "columns", disclosure.columns().stream().map(Column::toString).toList());
         if (!samples.isEmpty()) {
@@ -245,7 +247,8 @@ public final class AuditCheck extends Verb {
 
     private void showPins(Period period, Pinning.Pinned pinned) {
         lines.add("Compared " + PeriodOptions.number(pinned.matched()) + " of the "
-                + Plural.of(pinned.seen(), "anchored checkpoint") + " of this log, and none contradicts the file" + (period.forks().isEmpty() ? "." : ", apart from those that a fork excuses."));
+                + Plural.of(pinned.seen(), "anchored checkpoint") + " of this log, and none contradicts the file"
+                + (period.forks().isEmpty() ? "." : ", apart from those that a fork excuses."));
         if (pinned.reservations().isEmpty()) {
             lines.add("The anchor pins the tallies up to " + PeriodOptions.time(period.until())
                     + ", and got each day by the end of the next.");

@@ -142,8 +142,8 @@ public final class AuditVerify implements Callable<Integer> {
         if (!report.isOk() || report.log() == null) {
             return List.of();
         }
-        SeenCheckpoints.Result seen =
-                copies.compareWithEarlierRuns(report.log(), files.isEmpty() ? report.count() : Long.MAX_VALUE, report.forks());
+        SeenCheckpoints.Result seen = copies.compareWithEarlierRuns(
+                report.log(), files.isEmpty() ? report.count() : Long.MAX_VALUE, report.forks());
         seen.remarks().forEach(invocation::remark);
         return seen.lost();
     }

@@ -95,7 +95,8 @@ record MachineSetup(ServerSystem system, InitState state, Intent intent) {
         if (credential.exists()) {
             if (kept.isPresent() && !credential.isReadable()) {
                 return List.of(new Step(
-                        "Set " + file + " aside, which systemd cannot decrypt, and encrypt the safe's credential in its place.",
+                        "Set " + file
+                                + " aside, which systemd cannot decrypt, and encrypt the safe's credential in its place.",
                         () -> credential.replace(kept.get())));
             }
             if (kept.isPresent() && !Arrays.equals(kept.get(), credential.read())) {

@@ -18,7 +18,8 @@ public final class StoreCommand implements Noun {
     public List<Callable<Integer>> verbs(Invocation run) {
         return List.of(
                 new StoreStatus(run),
-                new StoreResume(run), new StoreCopy(run),
+                new StoreResume(run),
+                new StoreCopy(run),
                 new StoreSalvage(run),
                 new StoreMigrate(run),
                 new StoreFlush(run));

@@ -82,17 +82,17 @@ public final class StoreRestore {
         HsmRestore real = new HsmRestore(config, Hsm.actor());
         HsmRestore restore = trial ? real.asTrial() : real;
         if (place.isPresent()) {
-                HsmRestore.FromPlace result = restore.restore(place.get(), selection, seals, scratch, progress);
-                lines.add("Restored " + BackupText.contents(result) + ", to " + config.store() + ".");
-                lines.addAll(BackupText.end(result.chosen()));
-                fields.putAll(BackupText.fields(result));
-                return result.restored();
-            }
-            HsmRestore.Restored restored = restore.restore(PlaceOptions.path(source), seals, progress);
-            lines.add("Restored " + BackupText.contents(restored.manifest()) + " to " + config.store()
-                    + ", as they were at " + BackupText.origin(restored.manifest()) + ".");
-            fields.putAll(BackupText.fields(restored.manifest()));
-            return restored;
+            HsmRestore.FromPlace result = restore.restore(place.get(), selection, seals, scratch, progress);
+            lines.add("Restored " + BackupText.contents(result) + ", to " + config.store() + ".");
+            lines.addAll(BackupText.end(result.chosen()));
+            fields.putAll(BackupText.fields(result));
+            return result.restored();
+        }
+        HsmRestore.Restored restored = restore.restore(PlaceOptions.path(source), seals, progress);
+        lines.add("Restored " + BackupText.contents(restored.manifest()) + " to " + config.store()
+                + ", as they were at " + BackupText.origin(restored.manifest()) + ".");
+        fields.putAll(BackupText.fields(restored.manifest()));
+        return restored;
     }
 
     private void tellOfLater(HsmRestore.Restored restored, Optional<Place> place) {
@@ -113,7 +113,12 @@ public final class StoreRestore {
         // A backup cannot contain its own record, which is no loss.
         long last = backup.seq() == restored.firstLost() ? backup.seq() : restored.firstLost() - 1;
         List<LaterRecords> others = LaterRecords.ask(
-                config, backup.log(), restored.firstLost(), place.map(Place::name).orElse(""), seals, scratch);
+                config,
+                backup.log(),
+                restored.firstLost(),
+                place.map(Place::name).orElse(""),
+                seals,
+                scratch);
         if (place.isPresent() && others.stream().noneMatch(LaterRecords::isAnchor)) {
             lines.add("No anchor is configured, so nothing shows whether the place has lost its last files.");
         }

@@ -20,9 +20,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code store resume}. */
-@Command(name = "resume", description = {
-  "puts a store back into service after a reverted snapshot, a failover or a copy of it",
-  "It shows what only the other history has, and takes that. No key is erased. Open approvals end. Under a policy, all but suspensions and ends of credentials need the approval of its administration."})
+@Command(
+        name = "resume",
+        description = {
+            "puts a store back into service after a reverted snapshot, a failover or a copy of it",
+            "It shows what only the other history has, and takes that. No key is erased. Open approvals end. Under a policy, all but suspensions and ends of credentials need the approval of its administration."
+        })
 final class StoreResume extends Verb {
     @Option(names = "--dry-run", description = "only show both histories")
     boolean dryRun;
@@ -52,7 +55,11 @@ final class StoreResume extends Verb {
             StoreOperations store = hsm.admin().store();
             OtherHistory other = store.otherHistory().orElse(null);
             if (other == null) {
-                invocation.output().statement("The store has no other history that waits for a decision.", Map.of("resumed", false, "open", false));
+                invocation
+                        .output()
+                        .statement(
+                                "The store has no other history that waits for a decision.",
+                                Map.of("resumed", false, "open", false));
                 return ExitCode.OK;
             }
             if (dryRun) {
@@ -67,12 +74,20 @@ final class StoreResume extends Verb {
     }
 
     private boolean resume(Hsm hsm, OtherHistory other) {
-        OtherHistory.Choice choice = setAside ? OtherHistory.Choice.SET_ASIDE : partly ? OtherHistory.Choice.TAKE_PART : OtherHistory.Choice.TAKE;
+        OtherHistory.Choice choice = setAside
+                ? OtherHistory.Choice.SET_ASIDE
+                : partly ? OtherHistory.Choice.TAKE_PART : OtherHistory.Choice.TAKE;
         choice.requirePossible(other.canBeTaken(), other.obstacles());
         if (confirmation.wouldAsk(invocation.terminal())) {
-            confirmation.require(invocation.terminal(), (setAside ? "drop" : "take") + " the changes of the other history, and end all open approvals");
+            confirmation.require(
+                    invocation.terminal(),
+                    (setAside ? "drop" : "take") + " the changes of the other history, and end all open approvals");
         }
-        List<Long> sessions = setAside ? List.of() : other.logins().stream().map(slot -> pin.login(invocation, hsm, hsm.token(slot)).handle()).toList();
+        List<Long> sessions = setAside
+                ? List.of()
+                : other.logins().stream()
+                        .map(slot -> pin.login(invocation, hsm, hsm.token(slot)).handle())
+                        .toList();
         return hsm.admin().store().resume(other.id(), choice, sessions);
     }
 
@@ -94,13 +109,16 @@ final class StoreResume extends Verb {
 
     private List<String> result(OtherHistory other, boolean hasMore) {
         List<String> lines = new ArrayList<>();
-        lines.add((setAside ? "Set the other history aside" : "Took the changes of the other history") + ". Open approvals have ended.");
+        lines.add((setAside ? "Set the other history aside" : "Took the changes of the other history")
+                + ". Open approvals have ended.");
         if (!setAside && !other.logins().isEmpty()) {
             lines.add("Keys that it had destroyed are in the trash.");
         }
         if (setAside || !other.obstacles().isEmpty()) {
             lines.add("Repeat any suspension, revocation or other change that you need and that was not taken."
-                + (other.canBeTaken() ? " Its keys stay in the place: see `ferrohsm backup show PLACE --as-import`." : ""));
+                    + (other.canBeTaken()
+                            ? " Its keys stay in the place: see `ferrohsm backup show PLACE --as-import`."
+                            : ""));
         }
         if (hasMore) {
             lines.add("The store has one more history: run `ferrohsm store resume` again.");
@@ -109,6 +127,18 @@ final class StoreResume extends Verb {
     }
 
     private static Map<String, Object> fields(OtherHistory other, boolean isResumed, boolean isOpen) {
-        return new TreeMap<>(Map.of("resumed", isResumed, "open", isOpen, "summary", other.summary(), "theirs", other.theirs(), "ours", other.ours(), "obstacles", other.obstacles()));
+        return new TreeMap<>(Map.of(
+                "resumed",
+                isResumed,
+                "open",
+                isOpen,
+                "summary",
+                other.summary(),
+                "theirs",
+                other.theirs(),
+                "ours",
+                other.ours(),
+                "obstacles",
+                other.obstacles()));
     }
 }

@@ -50,7 +50,8 @@ public final class StoreSalvage extends Verb {
             throw Hsm.openFailure(e);
         }
         List<String> lines = new ArrayList<>();
-        lines.add("Copied " + (partial ? "what could be salvaged" : "all tokens") + " to " + target.store() + ", without the audit log to vouch for them.");
+        lines.add("Copied " + (partial ? "what could be salvaged" : "all tokens") + " to " + target.store()
+                + ", without the audit log to vouch for them.");
         lines.addAll(salvaged.differences());
         lines.add("Somebody may have put back older keys, tags or PINs. Check them before you start any program, as"
                 + " docs/runbooks/damaged-store.md describes.");

@@ -25,7 +25,6 @@ import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.seal.EarlierRoots;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
-import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.core.token.UnsavedKeys;
 import org.ferrohsm.platform.PrivateFiles;
@@ -104,7 +103,12 @@ final class BackupParts {
     }
 
     private void tryChain(Place place, String chainPrefix, Progress progress) {
-        BackupTrial.run(place, new Selection(chainPrefix, Until.END, false), new EarlierRoots(store.keys(), config.unsealer()), scratch(), progress);
+        BackupTrial.run(
+                place,
+                new Selection(chainPrefix, Until.END, false),
+                new EarlierRoots(store.keys(), config.unsealer()),
+                scratch(),
+                progress);
     }
 
     /** A node of a cluster that has never written a backup does not have this folder yet. */

@@ -16,8 +16,10 @@ import org.ferrohsm.core.secret.SecretBytes;
  * @param secrets what people have entered. The text of a seal key's file is tried here, and all else by {@code seals}
  */
 public record EarlierRoots(RootKeys running, SecretBytes secrets, SealKeySource seals) implements SealKeySource {
-/** For work that nobody enters a secret for. */
-public EarlierRoots(RootKeys running, SealKeySource seals) { this(running, SecretBytes.adopt(new byte[0]), seals); }
+    /** For work that nobody enters a secret for. */
+    public EarlierRoots(RootKeys running, SealKeySource seals) {
+        this(running, SecretBytes.adopt(new byte[0]), seals);
+    }
 
     @Override
     public RootKey open(RootEntry entry, String location) {

@@ -46,8 +46,16 @@ final class EventTables {
             "INVITATION",
             "CLIENT_CHANGE",
             "ISSUER_CHANGE");
-    private static final Set<String> OF_LOG =
-            Set.of("LOG_PRUNE", "LOG_FORK", "RESUME", "CLOCK_SET", "OBJECT_DAMAGED", "ANCHOR_AWAY", "ANCHOR_BACK", "CHECKPOINT", "EVIDENCE");
+    private static final Set<String> OF_LOG = Set.of(
+            "LOG_PRUNE",
+            "LOG_FORK",
+            "RESUME",
+            "CLOCK_SET",
+            "OBJECT_DAMAGED",
+            "ANCHOR_AWAY",
+            "ANCHOR_BACK",
+            "CHECKPOINT",
+            "EVIDENCE");
 
     /** A request, as far as its records have been seen. */
     private record Asked(String text, boolean isReview, Set<String> approvers) {}

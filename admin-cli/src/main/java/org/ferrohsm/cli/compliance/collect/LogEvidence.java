@@ -62,7 +62,9 @@ final class LogEvidence {
         }
 
         if (report.isOk()) {
-            if (!copies.compareWithEarlierRuns(id, report.count(), report.forks()).lost().isEmpty()) {
+            if (!copies.compareWithEarlierRuns(id, report.count(), report.forks())
+                    .lost()
+                    .isEmpty()) {
                 String text =
                         "An anchor no longer has a checkpoint that an earlier run saw: run `ferrohsm audit verify`.";
                 assessment.fail(Check.ANCHORED_LOG, fact("finding", text), text);

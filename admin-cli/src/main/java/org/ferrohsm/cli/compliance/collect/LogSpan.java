@@ -72,7 +72,8 @@ final class LogSpan {
 
     /** The other history can have events from its last shared record until it was recorded. */
     private void forked(RecordedFork recorded, UUID log) {
-        boolean sharesPeriod = recorded.fork().log().equals(log) && recorded.fork().from() > afterPeriod;
+        boolean sharesPeriod =
+                recorded.fork().log().equals(log) && recorded.fork().from() > afterPeriod;
         if (!sharesPeriod && recorded.recorded().isAfter(knownSince)) {
             knownFrom(
                     recorded.recorded(),

@@ -33,7 +33,6 @@ import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.core.seal.EarlierRoots;
 import org.ferrohsm.core.seal.RootKeys;
 import org.ferrohsm.core.seal.SealKeySource;
-import org.ferrohsm.core.secret.SecretBytes;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -64,7 +64,8 @@ public final class TokenRows {
     /** Refuses a new store in which no token works. Earlier releases back up unusable tokens, which must not strand the others. */
     public void requireAnyUsable(StoreReader tx) {
         List<TokenRow> tokens = tx.tokens();
-        if (!tokens.isEmpty() && tokens.stream().allMatch(row -> whyUnusable(tx, row).isPresent())) {
+        if (!tokens.isEmpty()
+                && tokens.stream().allMatch(row -> whyUnusable(tx, row).isPresent())) {
             throw Fault.DATA_INVALID.because("no token could be used. The store was damaged when it was backed up:"
                     + " restore an earlier backup, and then bring newer keys back with `ferrohsm key recover`");
         }
@@ -129,7 +130,8 @@ public final class TokenRows {
         List<Damaged> found = new ArrayList<>();
         for (String name : tx.entryNames(token)) {
             EntryKind.of(token, name)
-                    .filter(kind -> damage(() -> open(tx, token, book, kind, name)).isPresent())
+                    .filter(kind ->
+                            damage(() -> open(tx, token, book, kind, name)).isPresent())
                     .ifPresent(kind -> found.add(new Damaged(kind, name)));
         }
         return found;
