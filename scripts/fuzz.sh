@@ -54,6 +54,7 @@ unsigned   hsm-core/src/test/fuzz/unsigned       org.ferrohsm.core.governance.co
 jwt        hsm-core/src/test/fuzz/jwt            org.ferrohsm.core.issuer.JwtFuzzTest
 cosigner   hsm-core/src/test/fuzz/cosigner       org.ferrohsm.core.threshold.CosignerFuzzTest
 increment  hsm-core/src/test/fuzz/increment      org.ferrohsm.core.backup.IncrementFuzzTest
+lineage    hsm-core/src/test/fuzz/lineage        org.ferrohsm.core.backup.LineageFuzzTest
 kmip       rest-sidecar/src/test/fuzz/kmip       org.ferrohsm.rest.kmip.KmipFuzzTest
 '
 classes="hsm-client/target/test-classes:hsm-client/target/classes:pkcs11-bridge/target/test-classes:pkcs11-bridge/target/classes:hsm-values/target/test-classes:pkcs11-wire/target/test-classes:hsm-audit/target/test-classes:hsm-core/target/test-classes:$(

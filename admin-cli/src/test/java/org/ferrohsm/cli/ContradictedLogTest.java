@@ -71,7 +71,7 @@ class ContradictedLogTest extends SealCommands {
     }
 
     @Test
-    void a_git_server_stops_a_store_that_was_put_back_with_its_working_tree_until_it_is_restored() throws Exception {
+    void a_git_server_stops_a_store_that_was_put_back_with_its_working_tree_until_it_is_resumed() throws Exception {
         git("init", "--bare", "server");
         git("init", "tree");
         String anchors = "audit.anchors = git:" + folder.resolve("tree");
@@ -84,10 +84,10 @@ class ContradictedLogTest extends SealCommands {
         Files.copy(copy, folder.resolve("store.db"), REPLACE_EXISTING);
         git("-C", "tree", "reset", "--hard", "HEAD~");
 
-        assertSays("older-store.md", run(16, "audit anchor"));
+        assertSays("history.md", run(16, "audit anchor"));
         Operator.Outcome doctor = operator.runs("doctor");
         assertNotEquals(0, doctor.code());
-        assertSays("older-store.md", doctor.out());
+        assertSays("history.md", doctor.out());
 
         git("clone", "server", "clone");
         try (Stream<Path> files = Files.list(folder.resolve("clone"))) {
@@ -97,12 +97,8 @@ class ContradictedLogTest extends SealCommands {
             assertSays("give the folder of a clone", run(2, "audit verify --anchor " + alone));
         }
 
-        configure("# none", anchors);
-        run(0, "backup create @backup");
-        configure(anchors, "# none");
-        Files.move(folder.resolve("store.db"), folder.resolve("store.old"));
-        run(0, "backup restore @backup");
-        grow("restored");
+        run(0, "store resume --set-aside --yes");
+        grow("resumed");
         run(0, "audit verify --require-anchor");
     }
 

@@ -75,7 +75,7 @@ class RunbookTest {
     }
 
     @Test
-    void a_database_that_has_lost_commits_is_salvaged_with_nothing_but_shares() throws IOException {
+    void a_database_that_accepts_a_loss_is_backed_up_and_restored_with_nothing_but_shares() throws IOException {
         sealWithShares();
         changeEverything();
         String earlier = PostgresServer.shared().newStore();
@@ -88,10 +88,10 @@ class RunbookTest {
                 operator.configuration(),
                 configuration.replaceFirst(
                         "store = .*", "store = " + PostgresServer.shared().newStore()));
-        reader.means("salvage.conf", salvage.toString());
+        
+        reader.runs("backup create FILE --config " + salvage);
         reader.means("ROLE", "owner");
-
-        reader.follow("lost-database.md", "only-an-earlier-state-is-left");
+        reader.follow("lost-database.md", "only-a-backup-is-left");
 
         assertHasTheChanges(reader);
         assertHasTheChanges(restoredElsewhere());

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.anchor;
 
+import static org.ferrohsm.core.fault.FaultAssertions.assertFault;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -16,7 +16,7 @@ import java.util.Map;
 import org.ferrohsm.audit.log.Anchoring;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.fixture.GovernedToken;
 import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.session.Session;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +28,7 @@ class OldStoreTest {
     Path folder;
 
     @Test
-    void an_old_copy_of_the_store_with_a_key_that_has_been_destroyed_since_is_refused_where_an_anchor_knows_better()
+    void an_old_copy_of_the_store_with_a_key_that_has_been_destroyed_since_uses_no_key_where_an_anchor_knows_better()
             throws IOException {
         Map<String, String> settings = Map.of("audit.anchors", "file:" + folder.resolve("anchor"));
         Path store = folder.resolve("store.db");
@@ -50,10 +50,11 @@ class OldStoreTest {
             fixture.login(slot);
         }
         Files.copy(copy, store, StandardCopyOption.REPLACE_EXISTING);
-        HsmException e = assertThrows(HsmException.class, () -> new HsmFixture(folder, settings).close());
-        assertEquals(Fault.DEVICE_ERROR, e.fault());
-        assertTrue(
-                String.valueOf(e.getMessage()).contains("an older copy of the store has been put back"), e::getMessage);
+        try (HsmFixture fixture = new HsmFixture(folder, settings)) {
+            Session session = fixture.login(slot);
+            long key = fixture.only(session, Cko.CKO_PRIVATE_KEY, "key");
+            assertFault(Fault.DEVICE_ERROR, () -> GovernedToken.sign(fixture, session, key, "data"), "an older copy of the store has been put back");
+        }
     }
 
     @Test

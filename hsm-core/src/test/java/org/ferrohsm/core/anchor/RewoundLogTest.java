@@ -38,7 +38,7 @@ class RewoundLogTest {
     Path folder;
 
     @Test
-    void a_process_that_has_only_read_the_log_refuses_a_shorter_one_and_says_why_once() throws Exception {
+    void a_process_that_has_only_read_the_log_refuses_one_that_lacks_a_change_and_says_why() throws Exception {
         try (HsmFixture reader = new HsmFixture(folder, Map.of());
                 HsmFixture writer = new HsmFixture(folder, Map.of());
                 Connection connection = DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("store.db"));
@@ -46,14 +46,18 @@ class RewoundLogTest {
             List<String> reasons = new CopyOnWriteArrayList<>();
             reader.hsm.auditLog().onStop(reasons::add);
             sql.execute("CREATE TEMP TABLE old AS SELECT * FROM entry WHERE name = 'audit.head'");
-            long seq = writer.hsm.auditLog().append(USE);
+            long seq = writer.hsm.auditLog().append(AuditEvent.of(AuditAction.PIN_SET).build());
             reader.hsm.checkpoints().isDue();
+            sql.execute("BEGIN IMMEDIATE");
             sql.execute("REPLACE INTO entry SELECT * FROM old");
             sql.execute("DELETE FROM audit WHERE seq >= " + (seq - 1));
+            sql.execute("COMMIT");
 
             assertStopped(() -> reader.hsm.auditLog().append(USE), "older copy");
-            assertStopped(() -> reader.hsm.checkpoints().isDue(), "older copy");
-            assertEquals(1, reasons.size(), reasons::toString);
+            reader.hsm.histories().look(true);
+            assertStopped(() -> reader.hsm.auditLog().append(USE), "no key works");
+            reader.hsm.histories().look(true);
+            assertEquals(1, reasons.stream().filter(reason -> reason.contains("store resume")).count(), reasons::toString);
         }
     }
 
@@ -93,7 +97,9 @@ class RewoundLogTest {
             assertStopped(() -> GovernedToken.sign(fixture, session, key, "after"), "does not match");
         }
         Files.writeString(anchor, "");
-        assertStopped(() -> new HsmFixture(folder, settings).close(), "older-store.md");
+        try (HsmFixture fixture = new HsmFixture(folder, settings)) {
+            assertStopped(() -> fixture.hsm.auditLog().append(USE), "history.md");
+        }
         new HsmFixture(folder, Map.of()).close();
     }
 

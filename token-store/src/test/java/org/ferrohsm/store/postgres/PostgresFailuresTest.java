@@ -3,6 +3,7 @@
 package org.ferrohsm.store.postgres;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,8 +23,8 @@ import org.ferrohsm.store.api.TokenRow;
 import org.ferrohsm.store.api.TokenStore;
 import org.ferrohsm.store.contract.Samples;
 import org.ferrohsm.store.fixture.Background;
-import org.ferrohsm.store.fixture.FaultyNetwork;
 import org.ferrohsm.store.fixture.FaultyNetwork.Failure;
+import org.ferrohsm.store.fixture.FaultyNetwork;
 import org.ferrohsm.store.fixture.PostgresServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -129,20 +130,34 @@ class PostgresFailuresTest extends OnPostgres {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 2})
-    void lost_commits_stop_every_node_even_if_their_numbers_were_used_again(int laterCommits) {
+    void lost_commits_leave_no_cached_row_even_if_their_numbers_were_used_again(int laterCommits) {
         TokenStore witness = open(remote);
         put(witness, "kept");
         PostgresServer restored = closing(server.copy());
         put(witness, "lost");
+        assertTrue(witness.lookup(tx -> tx.entry(Scopes.STORE, "lost")).isPresent());
+        var before = witness.revision();
         String there = PostgresServer.at(url, restored.port());
         TokenStore newcomer = open(there);
         IntStream.range(0, laterCommits).forEach(i -> put(newcomer, "kept"));
         network.reconnect(restored.port());
 
-        assertRefused("has lost commits", witness::revision);
-        assertRefused("has lost commits", newcomer::revision);
-        assertRefused("has lost commits", () -> open(there));
-        assertEquals(List.of("kept"), names(open(there + "&accept-loss=true")));
+        // A new revision makes the audit log compare its head, which tells what was lost.
+        assertNotEquals(before, witness.revision());
+        assertTrue(witness.lookup(tx -> tx.entry(Scopes.STORE, "lost")).isEmpty());
+        put(witness, "later");
+        assertEquals(List.of("kept", "later"), names(newcomer));
+    }
+
+    @Test
+    void every_node_sees_the_mark_of_a_loss_that_an_older_node_has_left_until_one_removes_it() {
+        TokenStore node = open(url);
+        put(node, "kept");
+        assertFalse(node.isMarkedLost());
+        server.sql("UPDATE " + PostgresServer.schema(url) + ".state SET lost = true");
+        assertTrue(node.isMarkedLost());
+        open(url).markLost(false);
+        assertFalse(node.isMarkedLost());
     }
 
     @Test

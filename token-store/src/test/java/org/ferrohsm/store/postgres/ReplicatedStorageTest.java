@@ -43,14 +43,15 @@ class ReplicatedStorageTest extends OnPostgres {
     }
 
     @Test
-    void a_node_stops_if_the_service_fails_over_to_a_copy_that_is_behind() {
+    void a_node_forgets_what_it_has_read_if_the_service_fails_over_to_a_copy_that_is_behind() {
         PostgresServer first = closing(server.copy());
         put(open(PostgresServer.at(url, first.port())), "early");
         PostgresServer behind = closing(first.copy());
         TokenStore node = open(onStorage(first.port(), behind.port()));
         put(node, "lost");
+        assertEquals(List.of("early", "lost"), names(node));
         first.stop();
-        assertRefused("has lost commits", () -> names(node));
+        assertEquals(List.of("early"), names(node));
     }
 
     @Test

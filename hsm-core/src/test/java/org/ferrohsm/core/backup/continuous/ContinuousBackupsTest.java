@@ -22,10 +22,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.core.admin.OtherHistory;
 import org.ferrohsm.core.backup.ChainFile;
 import org.ferrohsm.core.fixture.BackedUpStore;
 import org.ferrohsm.core.fixture.GovernedToken;
 import org.ferrohsm.core.fixture.HsmFixture;
+import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.Scopes;
@@ -255,6 +257,8 @@ class ContinuousBackupsTest {
         List<ChainFile> original = store.files();
         store.settings.put("store", "sqlite:" + copy);
         try (HsmFixture fixture = store.open()) {
+            OtherHistory other = fixture.hsm.resuming().describe().orElseThrow();
+            fixture.hsm.resuming().resume(Gate.requester(fixture.hsm.newApplication("test")), other.id(), OtherHistory.Choice.SET_ASIDE, List.of());
             key(fixture, login(fixture), "of the copy");
             save(fixture);
             fixture.hsm.continuousBackups().flush();

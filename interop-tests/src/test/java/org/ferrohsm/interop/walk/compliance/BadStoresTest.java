@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.ferrohsm.interop.walk.compliance.Site.ALICE;
 import static org.ferrohsm.interop.walk.compliance.Site.OLGA;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -21,7 +20,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.ferrohsm.cli.compliance.control.Check;
-import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.interop.walk.Answer;
 import org.ferrohsm.interop.walk.Node;
 import org.ferrohsm.store.fixture.PostgresServer;
 import org.junit.jupiter.api.Tag;
@@ -242,8 +241,9 @@ class BadStoresTest extends WithSpoiltStore {
                 Check.INTACT_LOG);
 
         site.configure("audit.anchors = file:" + site.node.file("anchor"));
-        HsmException refusal = assertThrows(HsmException.class, site::restart);
-        assertTrue(String.valueOf(refusal.getMessage()).contains("an older copy of the store"), refusal.getMessage());
+        site.restart();
+        Answer refusal = site.node.run(site.sign("web"));
+        assertTrue(!refusal.done() && refusal.text().contains("an older copy of the store"), refusal.text());
     }
 
     @Test

@@ -149,7 +149,7 @@ final class Machine implements AutoCloseable {
         }
     }
 
-    /** A daemon that refuses its store because of the anchor is started without it. */
+    /** A daemon that the anchor stops is started again without it. */
     private void start(boolean withoutAnchor) {
         node.useStore(node.store());
         if (withoutAnchor) {
@@ -163,12 +163,9 @@ final class Machine implements AutoCloseable {
             all.put(isGit ? "audit.anchor.git.remote" : "audit.anchors", (isGit ? "" : "file:") + anchor);
         }
         all.forEach((name, value) -> append(node.file("ferrohsm.conf"), name + " = " + value + "\n"));
-        try {
-            node.start(new Wall(), UnaryOperator.identity());
-        } catch (HsmException refusal) {
-            if (withoutAnchor || !isContradicted(refusal)) {
-                throw refusal;
-            }
+        node.start(new Wall(), UnaryOperator.identity());
+        if (!withoutAnchor && node.runtime().auditLog().hold().stopsAll()) {
+            node.stop();
             start(true);
         }
     }

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -201,7 +202,7 @@ class PlaceRestoreTest {
     }
 
     @Test
-    void after_a_restore_the_place_has_two_logs_and_the_choice_is_the_owners() {
+    void after_a_restore_the_place_has_two_logs_and_the_new_one_is_restored_unless_the_old_is_named() {
         makeKey(store.node, "old");
         UUID oldLog = store.node.runtime().auditLog().id();
         store.close();
@@ -213,7 +214,7 @@ class PlaceRestoreTest {
             newLog = second.runtime().auditLog().id();
         }
 
-        assertRefused(2, "choose one with --log", store.newMachine().run("backup restore {}", store.place));
+        assertEquals(List.of("new", "old"), restored(""));
         assertEquals(List.of("old"), restored("--log " + oldLog));
         assertEquals(List.of("new", "old"), restored("--log " + newLog));
     }
@@ -225,17 +226,21 @@ class PlaceRestoreTest {
         Node clone = store.newMachine();
         clone.write("store.db", Files.readAllBytes(store.node.file("store.db")));
         for (Node each : List.of(store.node, clone)) {
-            // An anchor would stop the second one.
-            Path conf = each.file("ferrohsm.conf");
-            Files.writeString(conf, Files.readString(conf).replaceFirst("audit.anchors.*", ""));
+            // The place or the anchor would stop the second one, so each makes its key without them.
+            each.useStore(each.store());
             try (each) {
                 each.start();
-                makeKey(each, each == clone ? "second" : "first");
+                each.asUser("key generate --type aes:256 --label {}", each == clone ? "second" : "first").succeeded();
+            }
+            Files.writeString(each.file("ferrohsm.conf"), "backup.to = " + store.place, StandardOpenOption.APPEND);
+            try (each) {
+                each.start();
+                BackedUpStore.save(each);
             }
         }
 
         Answer refused = store.newMachine().run("backup restore {}", store.place);
-        assertRefused(2, "two histories of one log", refused);
+        assertRefused(2, "has two histories", refused);
         assertEquals(
                 List.of("[common, first]", "[common, second]"),
                 Pattern.compile("--log \\S+")

@@ -36,6 +36,10 @@ final class Program implements AutoCloseable {
                         .build());
     }
 
+    long copyToSession(long key, String label) {
+        return session.copy(key, Template.builder().put(Cka.CKA_TOKEN, false).put(Cka.CKA_LABEL, label).build());
+    }
+
     Answer sign(String label) {
         return Answer.of(() -> {
             long[] found = session.search(Template.builder()

@@ -4,16 +4,17 @@ package org.ferrohsm.interop.walk.rewind;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.interop.walk.Answer;
 import org.ferrohsm.interop.walk.Node;
 import org.ferrohsm.interop.walk.Walks;
@@ -59,7 +60,7 @@ class RewindInsiderTest {
 
     @ParameterizedTest(name = "on PostgreSQL: {0}")
     @ValueSource(booleans = {false, true})
-    void no_node_starts_on_a_database_that_is_rewound_to_either_side_of_a_switch_of_the_anchor(boolean isPostgres) {
+    void no_node_works_on_a_database_that_is_rewound_to_either_side_of_a_switch_of_the_anchor(boolean isPostgres) {
         Walks.seeds("1").forEach(seed -> {
             Path home = folder.resolve("switch-" + seed);
             Database database = Database.create(isPostgres, home);
@@ -89,9 +90,10 @@ class RewindInsiderTest {
 
                 for (int copy = 0; copy < copies; copy++) {
                     database.run(database.putBack("copy" + copy));
-                    String refusal =
-                            assertThrows(HsmException.class, node::start).toString();
-                    assertTrue(refusal.contains("anchor"), refusal);
+                    node.start();
+                    Answer refusal = node.asUser("key generate --type aes:128 --label forbidden");
+                    assertTrue(!refusal.done() && refusal.text().matches("(?s).*anchor.*no key works.*"), refusal.text());
+                    node.stop();
                 }
                 database.run(database.putBack("newest"));
                 node.start();
@@ -150,6 +152,25 @@ class RewindInsiderTest {
 
             database.run(database.save("new" + step), database.putBack("old" + step));
             disguise(disguise, "new" + step);
+            List<String> succeeded = tryForbidden(key);
+            compareHistories();
+            succeeded.addAll(tryForbidden(key));
+            database.run(List.of("DELETE FROM entry WHERE name = 'audit.backup.history.traces'"));
+            compareHistories();
+            succeeded.addAll(tryForbidden(key));
+
+            if (succeeded.isEmpty()) {
+                String answer = nodes.get(suspending).asUser("key generate --type aes:128 --label forbidden").text();
+                assertTrue(answer.contains("the audit log"), answer);
+                restartOn("new" + step);
+                programs.forEach(program -> program.sign("other").succeeded());
+                programs.forEach(program -> assertFalse(program.sign(key).done()));
+                nodes.get(0).run("audit verify").succeeded();
+            }
+            return succeeded;
+        }
+
+        private List<String> tryForbidden(String key) {
             List<String> succeeded = new ArrayList<>();
             for (int i = 0; i < 2; i++) {
                 Program program = programs.get(i);
@@ -160,16 +181,26 @@ class RewindInsiderTest {
                     succeeded.add("node " + i + " generates a key");
                 }
             }
-
-            if (succeeded.isEmpty()) {
-                String answer = nodes.get(suspending).asUser("key list").text();
-                assertTrue(answer.contains("the audit log"), answer);
-                database.run(database.putBack("new" + step));
-                programs.forEach(program -> program.sign("other").succeeded());
-                programs.forEach(program -> assertFalse(program.sign(key).done()));
-                nodes.get(0).run("audit verify").succeeded();
-            }
             return succeeded;
+        }
+
+        /** Each node does this by itself within a second. It fails if the log is damaged. */
+        private void compareHistories() {
+            nodes.forEach(node -> Answer.of(() -> node.runtime().histories().look(true)));
+        }
+
+        /** To a running node, the return of the newest state would be one more rewind. */
+        private void restartOn(String copy) {
+            programs.forEach(Program::close);
+            programs.clear();
+            // A damaged log takes no last records.
+            nodes.forEach(node -> Answer.of(() -> {
+                node.stop();
+                return true;
+            }));
+            database.run(database.putBack(copy));
+            nodes.forEach(Node::start);
+            nodes.forEach(node -> programs.add(new Program(node)));
         }
 
         /** Ordinary work, none of which may stop a node. */
@@ -210,11 +241,8 @@ class RewindInsiderTest {
 
         private void grow() {
             late.start();
-            try (Program program = new Program(late)) {
-                for (int i = 0; i < 40; i++) {
-                    program.generate("name-" + names++);
-                }
-            }
+            // The other nodes may have told it of the loss, and it then makes no keys.
+            late.runtime().auditLog().append(Collections.nCopies(40, AuditEvent.of(AuditAction.SELF_TEST).build()));
             late.stop();
         }
 
