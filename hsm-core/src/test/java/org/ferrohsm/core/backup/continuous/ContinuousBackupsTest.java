@@ -264,7 +264,7 @@ class ContinuousBackupsTest {
             fixture.hsm.continuousBackups().flush();
             assertEquals(2, store.chains().size());
             assertTrue(store.files().containsAll(original));
-            assertTrue(notices(fixture).contains("a copy of this store"), notices(fixture));
+            assertTrue(notices(fixture).contains("another history of this store"), notices(fixture));
         }
     }
 

@@ -37,8 +37,14 @@ record Database(String url, Path folder) {
                 .toList();
     }
 
+    /** Removes all by which a node tells the others of a loss. */
+    List<String> removeTraces() {
+        String entries = "DELETE FROM entry WHERE name = 'audit.backup.history.traces' OR name LIKE 'audit.anchor.%.contradiction'";
+        return isPostgres() ? List.of(entries, "UPDATE state SET lost = false") : List.of(entries);
+    }
+
     List<String> putBack(String copy) {
-        List<String> statements = new ArrayList<>();
+        List<String> statements = new ArrayList<>(removeTraces());
         for (String table : TABLES) {
             statements.add("DELETE FROM " + table);
             statements.add("INSERT INTO " + table + (isPostgres() ? " OVERRIDING SYSTEM VALUE" : "") + " SELECT * FROM "

@@ -13,11 +13,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.log.LogPoint;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.backup.Lineage;
 import org.ferrohsm.core.backup.RestoredFrom;
 import org.ferrohsm.core.seal.RootKey;
@@ -141,6 +144,27 @@ class HeldBackTest extends WithSnapshots {
         Files.move(away, place);
         resume("--dry-run").succeeded();
         sign("other").succeeded();
+        assertWaits(sign("old"));
+    }
+
+    @Test
+    void removing_the_records_at_the_end_of_the_lost_history_does_not_hide_it() {
+        Database database = database();
+        lose(() -> {
+            node.asUser("key suspend old").succeeded();
+            halt();
+            database.run(database.save("lost"));
+            node.start();
+        });
+        node.runtime().auditLog().append(Collections.nCopies(30, AuditEvent.of(AuditAction.SELF_TEST).build()));
+        node.runtime().checkpoints().make();
+        node.stop();
+        database.run(List.of(
+                "REPLACE INTO entry SELECT * FROM " + database.copyOf("entry", "lost") + " WHERE name LIKE 'audit.backup.place.%'",
+                "DELETE FROM audit WHERE abs(seq - (SELECT max(seq) FROM " + database.copyOf("audit", "lost") + ")) <= 2"), database.removeTraces());
+
+        node.start();
+        node.runtime().histories().look(true);
         assertWaits(sign("old"));
     }
 

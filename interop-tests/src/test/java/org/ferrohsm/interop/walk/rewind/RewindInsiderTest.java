@@ -155,7 +155,7 @@ class RewindInsiderTest {
             List<String> succeeded = tryForbidden(key);
             compareHistories();
             succeeded.addAll(tryForbidden(key));
-            database.run(List.of("DELETE FROM entry WHERE name = 'audit.backup.history.traces'"));
+            database.run(database.removeTraces());
             compareHistories();
             succeeded.addAll(tryForbidden(key));
 
