@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.access;
 
+import org.ferrohsm.audit.log.Hold;
+
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -80,7 +82,11 @@ public final class ClientLogins {
         Key key = new Key(service, ByteBuffer.wrap(Credential.digestOf(secret)), Optional.empty());
         return with(key, secret, (login, grant) -> {
             RunningCall.actFor(login.token(), login.name());
-            return TracedCall.run(Trace.attachedTo(credential), () -> login.run(grant, work));
+            Hold hold = audit.hold();
+hold.requireClient(login.token(), grant.client().name());
+try { return TracedCall.run(Trace.attachedTo(credential), () -> login.run(grant, work)); } catch (HsmException e) {
+// The other history may have that key, and a client must not take its data for lost.
+throw e.fault() == Fault.KEY_HANDLE_INVALID && hold.concerns(login.token()) ? hold.refusal() : e; }
         });
     }
 

@@ -25,7 +25,7 @@ final class HistoryFindings {
             examination
                     .error(FindingKind.STORE, hold.summary())
                     .about("history")
-                    .advice("run `" + RESUME + "`: docs/runbooks/history.md")
+                    .advice("see what it has with `" + RESUME + " --dry-run`, and follow docs/runbooks/history.md")
                     .command(RESUME)
                     .reveals(Observation.Detail.OBJECTS, "the store has another history, so changes wait", RESUME);
         }

@@ -105,10 +105,9 @@ final class HistoryRows {
         return unlessDamaged(() -> SharedTraces.load(entries, tx), SharedTraces.NONE);
     }
 
-    /** A node of release 1.1.0 knows no traces, but refuses a store that is marked. */
-    void share(Collection<Trace> traces) {
-        store.write(tx -> traces(tx).with(traces).save(entries, tx));
-        store.raw().markLost(true);
+    /** A node of release 1.1.0 knows no traces, but refuses a store that is marked, as it would mark one that it saw go back. */
+    void share(Collection<Trace> traces, boolean hasSeenLoss) {
+        store.write(tx -> traces(tx).with(traces).save(entries, tx)); if (hasSeenLoss) { store.raw().markLost(true); }
     }
 
     /**

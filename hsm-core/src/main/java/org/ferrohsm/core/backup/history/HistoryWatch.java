@@ -61,7 +61,7 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
 
     /** The mark that a node of release 1.1.0 leaves in PostgreSQL names no record. */
     private static final Trace MARK =
-            new Trace(LogPoint.START, false, "PostgreSQL has lost commits that a node has seen");
+            new Trace(LogPoint.START, false, "PostgreSQL has lost commits, and a node of release 1.1.0 or earlier has seen that: stop every such node, and upgrade it");
 
     private static final Hold UNCOMPARED = Hold.ofAll(
             "the store cannot be compared with its history, because reading it fails (see the daemon's log)");
@@ -331,7 +331,7 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
         }
         unknown.sort(Comparator.comparingLong(trace -> -trace.point().count()));
         boolean isQuiet = unknown.isEmpty()
-                && explained.stream().allMatch(each -> each.branch().isSettled());
+                && explained.stream().allMatch(each -> each.branch().isSettled() || (!each.branch().isOpen() && each.traces().isEmpty()));
         return new Divergence(explained, unknown, isQuiet ? List.of() : store.olderNodes());
     }
 
@@ -386,7 +386,7 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
                         unshared.contains(trace.point()) && !harmless.contains(trace.point()) && shared.needs(trace))
                 .toList();
         if (!missing.isEmpty()) {
-            rows.share(missing);
+            rows.share(missing, !losses.isEmpty());
         }
     }
 

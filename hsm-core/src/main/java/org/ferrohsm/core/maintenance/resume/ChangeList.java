@@ -57,7 +57,7 @@ final class ChangeList {
         List<String> lines = new ArrayList<>(chosen.values());
         counts.forEach((action, count) -> lines.add(count + " more records " + action + ", which are NOT shown"));
         if (shown.size() < changes.size()) {
-            lines.add("counts, first uses of keys, requests or votes");
+            lines.add("minor changes: requests, votes, counts of uses, or the first use of a key");
         }
         return lines;
     }
