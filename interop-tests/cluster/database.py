@@ -19,10 +19,11 @@ ACCOUNT = {"user": 65534, "group": 65534, "extra_groups": []} if os.getuid() == 
 
 
 class Database(contextlib.ExitStack):
-    """A primary and its synchronous standby, with the roles "owner" and "node"."""
+    """A primary and its standby, with the roles "owner" and "node"."""
 
-    def __init__(self):
+    def __init__(self, synchronous=True):
         super().__init__()
+        self.synchronous = synchronous
         self.folder = Path(self.enter_context(tempfile.TemporaryDirectory(dir="/tmp")))
         self.password = secrets.token_hex(16)
         self.ports = [free_port(), free_port()]
@@ -39,7 +40,7 @@ class Database(contextlib.ExitStack):
             openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=database -addext subjectAltName=IP:127.0.0.1 \
                 -keyout {self.primary}/server.key -out server.crt
             cat >>{self.primary}/postgresql.conf
-            cp server.crt {self.primary}""", f"synchronous_standby_names = '*'\n{settings}\n")
+            cp server.crt {self.primary}""", f"synchronous_standby_names = '{'*' if self.synchronous else ''}'\n{settings}\n")
         self.start(self.primary)
         self.rebuild_standby()
         self.sql(f"CREATE ROLE node LOGIN PASSWORD '{self.password}'")
@@ -63,7 +64,14 @@ class Database(contextlib.ExitStack):
     def rebuild_standby(self):
         self.sh(f"rm -rf {self.standby}; pg_basebackup -N -R -c fast -p {self.primary} -D {self.standby}")
         self.start(self.standby)
-        until(lambda: self.sql("SELECT sync_state FROM pg_stat_replication") == "sync")
+        until(lambda: self.sql("SELECT sync_state FROM pg_stat_replication") == ("sync" if self.synchronous else "async"))
+
+    def detach_standby(self):
+        """The standby gets all commits until now, and no later ones."""
+        position = self.sql("SELECT pg_current_wal_flush_lsn()")
+        until(lambda: self.sql(f"SELECT flush_lsn >= '{position}' FROM pg_stat_replication") == "t")
+        self.sh(f"psql -X -v ON_ERROR_STOP=1 -p {self.standby} postgres", "ALTER SYSTEM SET primary_conninfo = ''; SELECT pg_reload_conf()")
+        until(lambda: self.sql("SELECT count(*) FROM pg_stat_replication") == "0")
 
     def promote_standby(self):
         self.stop(self.primary)
@@ -87,7 +95,9 @@ class Database(contextlib.ExitStack):
 
     def url(self, user="node", ports=None, schema="ferrohsm"):
         hosts = ",".join(f"127.0.0.1:{port}" for port in ports or self.ports)
-        return f"postgres://{user}@{hosts}/postgres?password-file={self.folder}/password&sslrootcert={self.folder}/server.crt&schema={schema}"
+        # Nodes accept an asynchronous standby only if they are told that the storage is replicated.
+        standby = "" if self.synchronous else "&standby=storage"
+        return f"postgres://{user}@{hosts}/postgres?password-file={self.folder}/password&sslrootcert={self.folder}/server.crt&schema={schema}{standby}"
 
     def socket_url(self, user, schema):
         """The same over the servers' Unix sockets."""

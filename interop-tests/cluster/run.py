@@ -13,6 +13,7 @@ from cryptography.hazmat.primitives import serialization
 
 from chaos import Load, random_faults
 from database import Database, Proxy
+from loss import loss
 from machine import EVERYTHING, SO, Machine, b64, until
 from nodes import ABSENT, Client, Node, at_once
 
@@ -275,36 +276,6 @@ def alone():
 
 def chaos():
     return Load(cluster(4)).during(lambda: random_faults(nodes, options.seconds))
-
-
-def loss():
-    """Follows docs/runbooks/lost-database.md after an earlier state was put back."""
-    client = Client(cluster(1)[0])
-    client.expect("create kept")
-    database.sh(f"pg_dump -p {database.primary} --clean -f dump postgres")
-    client.expect("create lost")
-    for node in nodes[1:]:
-        node.kill()
-    nodes[0].proxy.flowing.clear()
-    nodes[0].proxy.cut()
-    database.sh(f"psql -X -1 -v ON_ERROR_STOP=1 -p {database.primary} -f dump postgres")
-    nodes[0].proxy.flowing.set()
-    until(lambda: client.expect("use kept", "CKR_DEVICE_ERROR") or database.sql("SELECT lost FROM ferrohsm.state") == "t")
-    stop_nodes()
-    refused("ferrohsm store status", "has lost commits")
-    salvage = "FERROHSM_STORE= ferrohsm {} --config salvage.conf"
-    machine.sh('{ cat ferrohsm.conf; echo "store = $FERROHSM_STORE&accept-loss=true"; } >salvage.conf')
-    refused(salvage.format("key show kept --pin env:PIN"), "can only be backed up")
-    machine.sh(salvage.format("backup create salvage.backup") + "; rm salvage.conf")
-    machine.sh(f"ferrohsm store migrate --grant node --store '{database.url('owner', schema='restored')}'")
-    machine.env["FERROHSM_STORE"] = database.url(schema="restored")
-    machine.sh("ferrohsm backup restore salvage.backup; ferrohsm doctor")
-    node = Node(machine, "restored", machine.env["FERROHSM_STORE"])
-    client = Client(node)
-    client.expect("use kept")
-    client.expect("use lost", *ABSENT)
-    node.kill()
-    return "noticed, refused, and restored with a new log"
 
 
 CHECKS = {check.__name__: check for check in (refusals, pins, approvals, revocation, nonces, http, outage, clock, replacement, failover, alone, chaos, loss)}
