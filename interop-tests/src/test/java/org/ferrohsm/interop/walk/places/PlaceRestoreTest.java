@@ -228,6 +228,7 @@ class PlaceRestoreTest {
         for (Node each : List.of(store.node, clone)) {
             // The place or the anchor would stop the second one, so each makes its key without them.
             each.useStore(each.store());
+            Files.writeString(each.file("ferrohsm.conf"), "backup.wait = 0\n", StandardOpenOption.APPEND);
             try (each) {
                 each.start();
                 each.asUser("key generate --type aes:256 --label {}", each == clone ? "second" : "first").succeeded();

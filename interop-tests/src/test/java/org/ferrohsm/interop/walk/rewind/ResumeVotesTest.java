@@ -4,6 +4,9 @@ package org.ferrohsm.interop.walk.rewind;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.ferrohsm.interop.walk.Answer;
 import org.junit.jupiter.api.Tag;
@@ -91,6 +94,19 @@ class ResumeVotesTest extends WithSnapshots {
         approvedBy("ann", () -> resume("--set-aside")).succeeded();
         assertEquals(List.of("old", "other"), labels(""));
         assertSettled();
+    }
+
+    @Test
+    void dropping_a_policy_with_a_larger_quorum_needs_that_quorum() throws IOException {
+        enroll("bob").succeeded();
+        enroll("carl").succeeded();
+        govern(QUORUM);
+        Path policy = node.file("policy.json");
+        Files.writeString(policy, Files.readString(policy).replace(": 1", ": 2"));
+        lose(() -> approvedBy("ann", () -> node.asOfficer("policy apply {}", policy)).succeeded());
+
+        approve("ann", resume("--set-aside"));
+        approvedBy("bob", () -> resume("--set-aside")).succeeded();
     }
 
     @ParameterizedTest(name = "with the entry of settled histories: {0}")
