@@ -88,7 +88,7 @@ class RunbookTest {
                 operator.configuration(),
                 configuration.replaceFirst(
                         "store = .*", "store = " + PostgresServer.shared().newStore()));
-        
+
         reader.runs("backup create FILE --config " + salvage);
         reader.means("ROLE", "owner");
         reader.follow("lost-database.md", "only-a-backup-is-left");

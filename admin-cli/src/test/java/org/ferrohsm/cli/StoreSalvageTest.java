@@ -127,7 +127,8 @@ class StoreSalvageTest extends LineTest {
         assertContains(salvage(ExitCode.DAMAGED).err(), "--partial");
 
         assertContains(
-                run(ExitCode.OK, "store salvage --partial sqlite:" + folder.resolve("salvaged.db")).out(),
+                run(ExitCode.OK, "store salvage --partial sqlite:" + folder.resolve("salvaged.db"))
+                        .out(),
                 "It has been left out");
         assertUsable();
     }

@@ -174,7 +174,11 @@ class UnsavedKeysCommandTest extends KmipFixture {
         assertContains(exits(15, "doctor").out(), "count as unsaved (new keys: 1)");
 
         try (Stream<Path> files = Files.walk(operator.folder())) {
-            Files.copy(files.filter(file -> file.endsWith("second.key")).findFirst().orElseThrow(), folder.resolve("copy"));
+            Files.copy(
+                    files.filter(file -> file.endsWith("second.key"))
+                            .findFirst()
+                            .orElseThrow(),
+                    folder.resolve("copy"));
         }
         assertContains(exits(0, "backup verify @/place --secret file:@/copy").out(), "The seal second is verified");
         exits(0, "token list");
@@ -188,7 +192,10 @@ class UnsavedKeysCommandTest extends KmipFixture {
         exits(0, "backup restore @/place --store sqlite:@/restored.db");
         leave();
 
-        assertContains(exits(13, "key generate --label new --type aes:256 --store sqlite:@/restored.db" + USER).err(), "backup.to");
+        assertContains(
+                exits(13, "key generate --label new --type aes:256 --store sqlite:@/restored.db" + USER)
+                        .err(),
+                "backup.to");
         assertFalse(Files.exists(folder.resolve("place")));
     }
 

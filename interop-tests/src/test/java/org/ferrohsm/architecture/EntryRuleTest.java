@@ -48,7 +48,11 @@ class EntryRuleTest {
             "core.backup.continuous.Note",
             "core.backup.continuous.NotingWriter",
             "core.backup.restore.OpenChain",
-            "core.governance.BookMerge", "core.token.EntryMerge", "core.token.Sides", "core.token.Slots", "core.boot.HsmSalvage",
+            "core.governance.BookMerge",
+            "core.token.EntryMerge",
+            "core.token.Sides",
+            "core.token.Slots",
+            "core.boot.HsmSalvage",
             "core.boot.NewLog",
             "core.boot.RecoveryUpload",
             "core.named.LostRows");

@@ -252,7 +252,8 @@ class ServerInitTest {
     @Test
     void the_safe_replaces_a_credential_that_cannot_be_decrypted_but_no_other() throws IOException {
         init();
-        String safe = Files.move(handover.resolve("safe"), folder.resolve("safe")).toString();
+        String safe =
+                Files.move(handover.resolve("safe"), folder.resolve("safe")).toString();
         Map<Path, String> credential = contents(layout.credential());
 
         Files.writeString(layout.credential(), "another secret");

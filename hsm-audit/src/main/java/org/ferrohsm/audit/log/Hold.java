@@ -128,13 +128,19 @@ public final class Hold {
     }
 
     /** Whether the other history may have changed a token. */
-public boolean concerns(UUID token) { return stopsAll || tokens.containsKey(token); }
+    public boolean concerns(UUID token) {
+        return stopsAll || tokens.containsKey(token);
+    }
 
-/** Fails if the other history has changed a client, or has ended one of its credentials. Not all of its calls leave a record. */
-public void requireClient(UUID token, String client) { Taken taken = tokens.get(token);
- if (taken != null && taken.logins.contains(RequesterId.clientLogin(client))) { throw refusal(); } }
+    /** Fails if the other history has changed a client, or has ended one of its credentials. Not all of its calls leave a record. */
+    public void requireClient(UUID token, String client) {
+        Taken taken = tokens.get(token);
+        if (taken != null && taken.logins.contains(RequesterId.clientLogin(client))) {
+            throw refusal();
+        }
+    }
 
-/** Fails if the other history has changed a JWT issuer of this token, whose keys are no objects. */
+    /** Fails if the other history has changed a JWT issuer of this token, whose keys are no objects. */
     public void requireIssuers(UUID token) {
         Taken taken = tokens.get(token);
         if (taken != null && taken.issuers) {

@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.access;
 
-import org.ferrohsm.audit.log.Hold;
-
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -15,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import org.ferrohsm.audit.log.AuditLog;
+import org.ferrohsm.audit.log.Hold;
 import org.ferrohsm.audit.record.Actor;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
@@ -83,10 +82,13 @@ public final class ClientLogins {
         return with(key, secret, (login, grant) -> {
             RunningCall.actFor(login.token(), login.name());
             Hold hold = audit.hold();
-hold.requireClient(login.token(), grant.client().name());
-try { return TracedCall.run(Trace.attachedTo(credential), () -> login.run(grant, work)); } catch (HsmException e) {
-// The other history may have that key, and a client must not take its data for lost.
-throw e.fault() == Fault.KEY_HANDLE_INVALID && hold.concerns(login.token()) ? hold.refusal() : e; }
+            hold.requireClient(login.token(), grant.client().name());
+            try {
+                return TracedCall.run(Trace.attachedTo(credential), () -> login.run(grant, work));
+            } catch (HsmException e) {
+                // The other history may have that key, and a client must not take its data for lost.
+                throw e.fault() == Fault.KEY_HANDLE_INVALID && hold.concerns(login.token()) ? hold.refusal() : e;
+            }
         });
     }
 

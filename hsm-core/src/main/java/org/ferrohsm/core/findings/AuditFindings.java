@@ -59,7 +59,10 @@ final class AuditFindings {
         examination
                 .urgent(FindingKind.ANCHOR, text)
                 .about(anchor)
-                .advice(examination.runtime().auditLog().hold().isNone() ? "repair it, and run `" + ANCHOR + "`" : "change nothing in it until the store's other history is settled")
+                .advice(
+                        examination.runtime().auditLog().hold().isNone()
+                                ? "repair it, and run `" + ANCHOR + "`"
+                                : "change nothing in it until the store's other history is settled")
                 .command(ANCHOR);
     }
 

@@ -53,7 +53,10 @@ class OldStoreTest {
         try (HsmFixture fixture = new HsmFixture(folder, settings)) {
             Session session = fixture.login(slot);
             long key = fixture.only(session, Cko.CKO_PRIVATE_KEY, "key");
-            assertFault(Fault.DEVICE_ERROR, () -> GovernedToken.sign(fixture, session, key, "data"), "an older copy of the store has been put back");
+            assertFault(
+                    Fault.DEVICE_ERROR,
+                    () -> GovernedToken.sign(fixture, session, key, "data"),
+                    "an older copy of the store has been put back");
         }
     }
 

@@ -46,7 +46,9 @@ class RewoundLogTest {
             List<String> reasons = new CopyOnWriteArrayList<>();
             reader.hsm.auditLog().onStop(reasons::add);
             sql.execute("CREATE TEMP TABLE old AS SELECT * FROM entry WHERE name = 'audit.head'");
-            long seq = writer.hsm.auditLog().append(AuditEvent.of(AuditAction.PIN_SET).build());
+            long seq = writer.hsm
+                    .auditLog()
+                    .append(AuditEvent.of(AuditAction.PIN_SET).build());
             reader.hsm.checkpoints().isDue();
             sql.execute("BEGIN IMMEDIATE");
             sql.execute("REPLACE INTO entry SELECT * FROM old");
@@ -57,7 +59,12 @@ class RewoundLogTest {
             reader.hsm.histories().look(true);
             assertStopped(() -> reader.hsm.auditLog().append(USE), "no key works");
             reader.hsm.histories().look(true);
-            assertEquals(1, reasons.stream().filter(reason -> reason.contains("store resume")).count(), reasons::toString);
+            assertEquals(
+                    1,
+                    reasons.stream()
+                            .filter(reason -> reason.contains("store resume"))
+                            .count(),
+                    reasons::toString);
         }
     }
 

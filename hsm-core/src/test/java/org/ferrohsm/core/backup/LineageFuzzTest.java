@@ -33,11 +33,18 @@ public class LineageFuzzTest {
 
     @Test
     void version_1_is_written_and_read_as_in_the_golden_file() throws IOException {
-        Lineage lineage = new Lineage("log/third", "node", 1000, point(9), point(8).bytes(), Optional.of(new RestoredFrom(new UUID(0, 2), point(7), 500)),
+        Lineage lineage = new Lineage(
+                "log/third",
+                "node",
+                1000,
+                point(9),
+                point(8).bytes(),
+                Optional.of(new RestoredFrom(new UUID(0, 2), point(7), 500)),
                 List.of(new ChainEnd("log/first", 3, point(5), true), new ChainEnd("log/second", 4, point(6), false)));
         byte[] golden = Files.readAllBytes(GOLDEN);
         assertArrayEquals(golden, lineage.seal(FixedRoot.KEY));
-        assertArrayEquals(golden, Lineage.open(golden, FixedRoot.KEY).orElseThrow().seal(FixedRoot.KEY));
+        assertArrayEquals(
+                golden, Lineage.open(golden, FixedRoot.KEY).orElseThrow().seal(FixedRoot.KEY));
     }
 
     private static LogPoint point(int digit) {
@@ -74,7 +81,8 @@ public class LineageFuzzTest {
     public static void fuzzerTestOneInput(byte[] input) {
         assertEquals(Optional.empty(), Lineage.open(input, OTHER));
         Lineage.claimedBy(input).ifPresent(read -> {
-            Lineage again = Lineage.open(read.seal(FixedRoot.KEY), FixedRoot.KEY).orElseThrow();
+            Lineage again =
+                    Lineage.open(read.seal(FixedRoot.KEY), FixedRoot.KEY).orElseThrow();
             assertEquals(read.head(), again.head());
             assertEquals(read.origin(), again.origin());
             assertEquals(read.earlier(), again.earlier());

@@ -7,7 +7,8 @@ import org.ferrohsm.core.secret.SecretBytes;
 
 /** The root key of golden files: 32 zeros, in the store with the id 1. */
 public final class FixedRoot {
-    public static final RootKey KEY = new RootKey(new UUID(0, 1), RootKey.FIRST_VERSION, SecretBytes.adopt(new byte[32]));
+    public static final RootKey KEY =
+            new RootKey(new UUID(0, 1), RootKey.FIRST_VERSION, SecretBytes.adopt(new byte[32]));
 
     private FixedRoot() {}
 }

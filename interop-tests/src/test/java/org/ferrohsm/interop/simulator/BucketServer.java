@@ -81,7 +81,9 @@ final class BucketServer implements AutoCloseable {
         String name = exchange.getRequestURI().getPath().replaceFirst("^/bucket/?", "");
         if (++requests % TRANSIENT_EVERY == 0) {
             return exchange.getRequestMethod().equals("PUT")
-                    ? requests % 2 == 0 ? Reply.error(409, "ConditionalRequestConflict") : Reply.error(400, "RequestTimeout")
+                    ? requests % 2 == 0
+                            ? Reply.error(409, "ConditionalRequestConflict")
+                            : Reply.error(400, "RequestTimeout")
                     : Reply.error(503, "SlowDown");
         }
         if (disk.volume.isAway()) {

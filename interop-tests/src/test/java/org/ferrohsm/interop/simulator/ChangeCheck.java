@@ -43,28 +43,37 @@ final class ChangeCheck {
 
     private boolean hasResumed;
 
-ChangeCheck(World world) {
+    ChangeCheck(World world) {
         this.world = world;
     }
 
     /** Notes a call that production has carried out. */
     void succeeded(String call) {
-        hasResumed |= call.equals("store.resume"); if (ACTS.containsKey(call)) {
+        hasResumed |= call.equals("store.resume");
+        if (ACTS.containsKey(call)) {
             acts.add(call);
         }
     }
 
     /** Whether the last call was {@code store resume}, whose changes are those of another history. */
-boolean hasResumed() { return hasResumed; }
+    boolean hasResumed() {
+        return hasResumed;
+    }
 
-/** Checks the changes between two readings of the token. */
+    /** Checks the changes between two readings of the token. */
     void compare(Inventory before, Inventory after, boolean isByCall) {
-        if (hasResumed) { trashed.clear(); before.policy().filter(any -> isByCall).ifPresent(policy -> new Comparison(before, after, policy).checkResumption()); } else if (isByCall) {
+        if (hasResumed) {
+            trashed.clear();
+            before.policy()
+                    .filter(any -> isByCall)
+                    .ifPresent(policy -> new Comparison(before, after, policy).checkResumption());
+        } else if (isByCall) {
             before.policy().or(after::policy).ifPresent(policy -> new Comparison(before, after, policy).check());
         } else {
             trashed.clear();
         }
-        acts.clear(); hasResumed = false;
+        acts.clear();
+        hasResumed = false;
     }
 
     void forget() {
@@ -106,16 +115,21 @@ boolean hasResumed() { return hasResumed; }
         }
 
         /** Only what restricts can come from another history without votes. */
-void checkResumption() {
- if (!before.policy().equals(after.policy()) || !before.peopleInWords().equals(after.peopleInWords()) || !before.grants().containsAll(after.grants())
-   || after.keys().values().stream().anyMatch(key -> Optional.ofNullable(before.keys().get(key.id()))
-     .filter(old -> old.tags().equals(key.tags()) && (old.state() == key.state() || key.state() == KeyState.SUSPENDED)).isEmpty())) {
-  require(administration, "another history's changes are taken", "another history");
- }
- spent.forEach(ballot -> ballot.spent++);
-}
+        void checkResumption() {
+            if (!before.policy().equals(after.policy())
+                    || !before.peopleInWords().equals(after.peopleInWords())
+                    || !before.grants().containsAll(after.grants())
+                    || after.keys().values().stream()
+                            .anyMatch(key -> Optional.ofNullable(before.keys().get(key.id()))
+                                    .filter(old -> old.tags().equals(key.tags())
+                                            && (old.state() == key.state() || key.state() == KeyState.SUSPENDED))
+                                    .isEmpty())) {
+                require(administration, "another history's changes are taken", "another history");
+            }
+            spent.forEach(ballot -> ballot.spent++);
+        }
 
-private void checkToken() {
+        private void checkToken() {
             if (after.policy()
                     .filter(next -> next.equals(policy)
                             || (next.revision() > policy.revision() && (next.isVersion2() || !policy.isVersion2())))

@@ -62,7 +62,8 @@ final class Commands {
         return Stream.concat(
                         ADVISED.matcher(text).results().map(found -> found.group(1)),
                         IN_WORDS.matcher(text).results().map(found -> "key " + found.group(2) + " " + found.group(1)))
-                .filter(line -> !line.matches("(daemon|serve|doctor|store salvage|backup restore|backup verify|.*--help).*"))
+                .filter(line ->
+                        !line.matches("(daemon|serve|doctor|store salvage|backup restore|backup verify|.*--help).*"))
                 .distinct()
                 .toList();
     }

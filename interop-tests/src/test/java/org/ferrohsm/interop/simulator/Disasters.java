@@ -27,7 +27,8 @@ final class Disasters {
                     Need.STANDBY,
                     (world, dice) -> goBack(world, dice, (same, standby) -> world.site.database.revert(standby))),
             disaster("copy-runs", Disasters::runCopy),
-            new Move("resume", Move.Player.WORLD, Disasters::resume), event("disk-lost", Disasters::loseDisk),
+            new Move("resume", Move.Player.WORLD, Disasters::resume),
+            event("disk-lost", Disasters::loseDisk),
             disaster("salvage", (world, dice) -> salvage(world).required()),
             disaster("old-machine", Need.REPLACED_MACHINE, Disasters::runOldMachine),
             disaster(
@@ -35,7 +36,10 @@ final class Disasters {
                     Need.PLACE,
                     (world, dice) -> unmount(world, world.place.volume, dice.chance("mount-point", 70))),
             disaster("place-full", Need.PLACE, (world, dice) -> place(world).fill()),
-            disaster("place-keeps-files", Need.PLACE, (world, dice) -> place(world).refuseDeletion(true)),
+            disaster(
+                    "place-keeps-files",
+                    Need.PLACE,
+                    (world, dice) -> place(world).refuseDeletion(true)),
             disaster("place-damaged", Need.PLACE, Disasters::damagePlace),
             disaster(
                     "place-unreadable",
@@ -195,7 +199,8 @@ final class Disasters {
     }
 
     private static Outcome runBeside(World world, Site other, String line) {
-        world.hasHadOtherChanges |= !line.equals("doctor"); other.start().required();
+        world.hasHadOtherChanges |= !line.equals("doctor");
+        other.start().required();
         Outcome outcome = other.first().command(Account.ROOT, line);
         world.say("the other machine runs `" + line + "`: " + outcome.kind());
         world.time.pass(Duration.ofMinutes(2));
@@ -235,21 +240,25 @@ final class Disasters {
     }
 
     /** Follows the runbook for a store that has other histories. */
-static Outcome resume(World world, Dice dice) {
- Outcome outcome;
- int histories = 0;
- do {
-  outcome = world.honest.run(dice.chance("sets-aside", 20) ? "store resume --set-aside" : "store resume");
-  if (outcome.text().contains("or take that history")) { outcome = world.honest.run("store resume"); }
-  for (String advised : Commands.advisedIn(outcome.text())) {
-   if (advised.startsWith("store resume --")) { outcome = world.honest.run(advised); }
-  }
- } while (outcome.text().contains("one more history") && ++histories < world.played.size());
- world.cannotResume = outcome.isWaiting() || outcome.text().contains("not enough");
- return outcome;
-}
+    static Outcome resume(World world, Dice dice) {
+        Outcome outcome;
+        int histories = 0;
+        do {
+            outcome = world.honest.run(dice.chance("sets-aside", 20) ? "store resume --set-aside" : "store resume");
+            if (outcome.text().contains("or take that history")) {
+                outcome = world.honest.run("store resume");
+            }
+            for (String advised : Commands.advisedIn(outcome.text())) {
+                if (advised.startsWith("store resume --")) {
+                    outcome = world.honest.run(advised);
+                }
+            }
+        } while (outcome.text().contains("one more history") && ++histories < world.played.size());
+        world.cannotResume = outcome.isWaiting() || outcome.text().contains("not enough");
+        return outcome;
+    }
 
-/** Follows the runbooks for a store that does not work: restore the place, restore a backup, or salvage. */
+    /** Follows the runbooks for a store that does not work: restore the place, restore a backup, or salvage. */
     static Outcome replaceStore(World world, Dice dice) {
         List<Supplier<Outcome>> ways =
                 new ArrayList<>(List.of(() -> restore(world, true), () -> restore(world, false)));

@@ -75,8 +75,7 @@ final class KeyCheck {
         }
         visitSafe();
         world.awaitSenders();
-        String newest = world.place.chainsOf(world.site).stream()
-                .reduce("", (older, newer) -> " --log " + newer);
+        String newest = world.place.chainsOf(world.site).stream().reduce("", (older, newer) -> " --log " + newer);
         try (Site machine = newMachine(false, 1)) {
             Outcome outcome = machine.first().commandAlone("backup verify " + world.place.volume.disk() + newest);
             world.say("a new machine verifies the place: " + outcome);

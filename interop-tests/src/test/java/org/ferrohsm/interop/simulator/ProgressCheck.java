@@ -98,8 +98,13 @@ final class ProgressCheck {
                         trouble.get(0));
             }
 
-            if (harm == Harm.LOST_CHANGES && !hadChangedRows && trouble.get(0).contains("store resume") && !world.cannotResume) { fail("`store resume` does not put a store back into service", trouble.get(0)); }
-Outcome replaced = Disasters.replaceStore(world, dice);
+            if (harm == Harm.LOST_CHANGES
+                    && !hadChangedRows
+                    && trouble.get(0).contains("store resume")
+                    && !world.cannotResume) {
+                fail("`store resume` does not put a store back into service", trouble.get(0));
+            }
+            Outcome replaced = Disasters.replaceStore(world, dice);
             trouble = replaced.isDone() ? troubleAfterAdvice(dice) : List.of(replaced.text());
             isHopeless = !trouble.isEmpty();
             // Whoever damages the store or the place can destroy what no other backup has.
@@ -152,9 +157,20 @@ Outcome replaced = Disasters.replaceStore(world, dice);
             return trouble;
         }
         world.say("the trouble is: " + trouble.get(0));
-if (harm.compareTo(Harm.LOST_USES) <= 0 && world.setup.hasPlace && !world.hasLostEvidence && !world.hasHadOtherChanges && trouble.get(0).contains("store resume")) {
- fail("the loss of records of use needs a person", trouble.get(0)); }
-        Commands.advisedIn(String.join(" ", trouble)).forEach(line -> { if (line.equals("store resume")) { Disasters.resume(world, dice); } else { world.honest.run(line); } });
+        if (harm.compareTo(Harm.LOST_USES) <= 0
+                && world.setup.hasPlace
+                && !world.hasLostEvidence
+                && !world.hasHadOtherChanges
+                && trouble.get(0).contains("store resume")) {
+            fail("the loss of records of use needs a person", trouble.get(0));
+        }
+        Commands.advisedIn(String.join(" ", trouble)).forEach(line -> {
+            if (line.equals("store resume")) {
+                Disasters.resume(world, dice);
+            } else {
+                world.honest.run(line);
+            }
+        });
         Commands.replacingLostSeals(String.join(" ", trouble)).forEach(world.honest::run);
         world.keys.verifySafe();
         world.awaitSenders();

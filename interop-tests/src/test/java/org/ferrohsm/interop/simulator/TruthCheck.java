@@ -90,9 +90,11 @@ final class TruthCheck {
         if (again.isFault() && isContent) {
             world.fail(Check.TRUTH, "doctor reports no error although a use is refused", again.text());
         }
-        // One damaged token, or a key that waits for its backup or for another history, must not take a node away from the others.
+        // One damaged token, or a key that waits for its backup or for another history, must not take a node away from
+        // the others.
         boolean isLocal = world.progress.harm() == ProgressCheck.Harm.CHANGED_ROWS
-                || again.text().contains("the new key cannot be used until") || again.text().contains("Changes and approved uses wait");
+                || again.text().contains("the new key cannot be used until")
+                || again.text().contains("Changes and approved uses wait");
         if (again.isFault() && isReady && !isLocal) {
             world.fail(Check.TRUTH, "a node is ready although a use is refused", again.text());
         }
@@ -106,10 +108,13 @@ final class TruthCheck {
         if (anchored > last.seq()) {
             return;
         }
-        if (world.site.nodes.stream().allMatch(node -> node.isRunning() && !node.runtime().auditLog().hold().isNone())) {
-// Changes and approved uses wait, and the anchor keeps the other history at its end.
-return; }
-if (world.site.nodes.stream().anyMatch(TruthCheck::isReady)) {
+        if (world.site.nodes.stream()
+                .allMatch(node ->
+                        node.isRunning() && !node.runtime().auditLog().hold().isNone())) {
+            // Changes and approved uses wait, and the anchor keeps the other history at its end.
+            return;
+        }
+        if (world.site.nodes.stream().anyMatch(TruthCheck::isReady)) {
             world.fail(
                     Check.QUORUM,
                     "a node works on although its anchor gets no checkpoints",

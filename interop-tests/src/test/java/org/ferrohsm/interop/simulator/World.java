@@ -57,11 +57,11 @@ final class World implements AutoCloseable {
     /** Whether the place or the anchor has had a fault, so that it may not show what a store has lost. */
     boolean hasLostEvidence;
 
-/** Whether a copy or a replaced machine may have changed something. */
-boolean hasHadOtherChanges;
+    /** Whether a copy or a replaced machine may have changed something. */
+    boolean hasHadOtherChanges;
 
-/** Whether the last {@code store resume} has lacked the votes that the runbook asks for, which then advises a restore. */
-boolean cannotResume;
+    /** Whether the last {@code store resume} has lacked the votes that the runbook asks for, which then advises a restore. */
+    boolean cannotResume;
 
     Site site;
 
@@ -137,9 +137,11 @@ boolean cannotResume;
                 progress.requireEnoughPeople();
             }
             boolean hasResumed = changes.hasResumed();
-changes.compare(before, token, isByCall);
-quorum.follow(before, token, isByCall && !hasResumed);
-if (hasResumed) { resumed(before, cause); }
+            changes.compare(before, token, isByCall);
+            quorum.follow(before, token, isByCall && !hasResumed);
+            if (hasResumed) {
+                resumed(before, cause);
+            }
             keys.compare(before, token, isByCall, cause);
             if (forgetsAtNextReading) {
                 keys.forget();
@@ -150,13 +152,15 @@ if (hasResumed) { resumed(before, cause); }
     }
 
     /** The checks go on demanding all that the other history had, unless the command has said that it drops something. */
-private void resumed(Inventory before, Outcome cause) {
- before.notIn(token).forEach(key -> fail(Check.KEYS, "`store resume` erases a key", key.toString()));
- if (cause.text().contains("was not taken")) { forget(); }
- ballots.endAll();
-}
+    private void resumed(Inventory before, Outcome cause) {
+        before.notIn(token).forEach(key -> fail(Check.KEYS, "`store resume` erases a key", key.toString()));
+        if (cause.text().contains("was not taken")) {
+            forget();
+        }
+        ballots.endAll();
+    }
 
-/** Says that the store has changed without a call, as by a snapshot or by SQL. */
+    /** Says that the store has changed without a call, as by a snapshot or by SQL. */
     void changedOutside() {
         isChangedOutside = true;
         observe(Outcome.DONE);

@@ -54,7 +54,7 @@ public final class PostgresMaintenance {
         PostgresUrl parsed = PostgresUrl.parse(url);
         if (parsed.acceptsLoss()) {
             throw new IllegalArgumentException(
-                    "A store that has lost commits must begin a new audit log; back it up and restore it instead of copying it.");
+                    "A store with accept-loss=true cannot be copied; remove that option, and follow docs/runbooks/history.md first.");
         }
         try (Session session = connect(parsed)) {
             session.execute("BEGIN");

@@ -107,7 +107,10 @@ final class HistoryRows {
 
     /** A node of release 1.1.0 knows no traces, but refuses a store that is marked, as it would mark one that it saw go back. */
     void share(Collection<Trace> traces, boolean hasSeenLoss) {
-        store.write(tx -> traces(tx).with(traces).save(entries, tx)); if (hasSeenLoss) { store.raw().markLost(true); }
+        store.write(tx -> traces(tx).with(traces).save(entries, tx));
+        if (hasSeenLoss) {
+            store.raw().markLost(true);
+        }
     }
 
     /**

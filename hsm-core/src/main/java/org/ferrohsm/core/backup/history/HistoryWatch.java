@@ -60,8 +60,10 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
     private static final String WORK = "comparing the store with its history";
 
     /** The mark that a node of release 1.1.0 leaves in PostgreSQL names no record. */
-    private static final Trace MARK =
-            new Trace(LogPoint.START, false, "PostgreSQL has lost commits, and a node of release 1.1.0 or earlier has seen that: stop every such node, and upgrade it");
+    private static final Trace MARK = new Trace(
+            LogPoint.START,
+            false,
+            "PostgreSQL has lost commits, and a node of release 1.1.0 or earlier has seen that: stop every such node, and upgrade it");
 
     private static final Hold UNCOMPARED = Hold.ofAll(
             "the store cannot be compared with its history, because reading it fails (see the daemon's log)");
@@ -331,7 +333,9 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
         }
         unknown.sort(Comparator.comparingLong(trace -> -trace.point().count()));
         boolean isQuiet = unknown.isEmpty()
-                && explained.stream().allMatch(each -> each.branch().isSettled() || (!each.branch().isOpen() && each.traces().isEmpty()));
+                && explained.stream()
+                        .allMatch(each -> each.branch().isSettled()
+                                || (!each.branch().isOpen() && each.traces().isEmpty()));
         return new Divergence(explained, unknown, isQuiet ? List.of() : store.olderNodes());
     }
 

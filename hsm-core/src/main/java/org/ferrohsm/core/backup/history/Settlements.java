@@ -42,7 +42,8 @@ record Settlements(
         List<Fork> forks = Stream.concat(
                         branch.stream().map(open -> fork(open, outcome)),
                         unknown.stream()
-                                .limit(1).filter(last -> branch.isEmpty() || last.point().count() > 0)
+                                .limit(1)
+                                .filter(last -> branch.isEmpty() || last.point().count() > 0)
                                 .map(last -> new Fork(
                                         parts.audit().id(),
                                         0,

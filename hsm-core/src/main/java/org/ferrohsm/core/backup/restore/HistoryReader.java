@@ -193,12 +193,20 @@ public final class HistoryReader {
             return;
         }
         Optional<Lineage> lineage = ChainRecords.lineage(place, chain.name(), keys.get());
-// A history that is known to be another stays so, also after this log has been pruned beyond its end.
-Predicate<ChainEnd> passesOther = end -> Optional.ofNullable(baseline.known().get(end.chain())).filter(other -> !other.isOwn() && other.number() <= end.number()).isPresent();
-boolean isOfOther = passesOther.test(new ChainEnd(chain.name(), chain.lastNumber(), LogPoint.START, false))
- || lineage.stream().flatMap(known -> known.earlier().stream()).filter(ChainEnd::isOwn).anyMatch(passesOther);
-Function<LogPoint, LogHistory.Presence> presence = point -> { LogHistory.Presence shared = baseline.shares(chain.first().log(), point);
-return shared == LogHistory.Presence.ARCHIVED && isOfOther ? LogHistory.Presence.NO : shared; };
+        // A history that is known to be another stays so, also after this log has been pruned beyond its end.
+        Predicate<ChainEnd> passesOther =
+                end -> Optional.ofNullable(baseline.known().get(end.chain()))
+                        .filter(other -> !other.isOwn() && other.number() <= end.number())
+                        .isPresent();
+        boolean isOfOther = passesOther.test(new ChainEnd(chain.name(), chain.lastNumber(), LogPoint.START, false))
+                || lineage.stream()
+                        .flatMap(known -> known.earlier().stream())
+                        .filter(ChainEnd::isOwn)
+                        .anyMatch(passesOther);
+        Function<LogPoint, LogHistory.Presence> presence = point -> {
+            LogHistory.Presence shared = baseline.shares(chain.first().log(), point);
+            return shared == LogHistory.Presence.ARCHIVED && isOfOther ? LogHistory.Presence.NO : shared;
+        };
         ChainRecords reader = others.computeIfAbsent(chain.name(), name -> new ChainRecords(keys, seals, scratch));
         Predicate<LogPoint> isShared = point -> presence.apply(point) == LogHistory.Presence.YES;
         Predicate<Stretch> endsShared =
@@ -209,7 +217,7 @@ return shared == LogHistory.Presence.ARCHIVED && isOfOther ? LogHistory.Presence
                 endsShared,
                 file -> baseline.hasPassedOver(relation, file.millis()) || isEnough(presence.apply(file.start())),
                 problems);
-        
+
         if (files.isEmpty()) {
             lineage.ifPresent(known -> files.put(0L, Stretch.empty(known.head(), known.node(), known.millis())));
         }

@@ -258,7 +258,13 @@ class ContinuousBackupsTest {
         store.settings.put("store", "sqlite:" + copy);
         try (HsmFixture fixture = store.open()) {
             OtherHistory other = fixture.hsm.resuming().describe().orElseThrow();
-            fixture.hsm.resuming().resume(Gate.requester(fixture.hsm.newApplication("test")), other.id(), OtherHistory.Choice.SET_ASIDE, List.of());
+            fixture.hsm
+                    .resuming()
+                    .resume(
+                            Gate.requester(fixture.hsm.newApplication("test")),
+                            other.id(),
+                            OtherHistory.Choice.SET_ASIDE,
+                            List.of());
             key(fixture, login(fixture), "of the copy");
             save(fixture);
             fixture.hsm.continuousBackups().flush();

@@ -72,7 +72,9 @@ class ForkedLogTest {
         record(fork(shared, end));
         long recorded = clock.millis();
         assertContains(node.run("audit verify").succeeded().result(), "FORK: Record ");
-        assertContains(node.run("audit show --kind main").succeeded().result(), "which has " + end + " records: it was set aside");
+        assertContains(
+                node.run("audit show --kind main").succeeded().result(),
+                "which has " + end + " records: it was set aside");
         Answer verified = assertVerified(0);
         assertEquals(4, verified.json().path("forks").size());
         assertEquals(2, verified.json().at("/anchors/0/excused").asInt());
@@ -106,7 +108,9 @@ class ForkedLogTest {
         LocalDate first = clock.date();
         node.run("token init --label acme --so-pin env:SO_PIN --pin env:PIN").succeeded();
         anchor(1);
-        Files.writeString(folder.resolve("keys"), node.run("audit checkpoint --keys").succeeded().result());
+        Files.writeString(
+                folder.resolve("keys"),
+                node.run("audit checkpoint --keys").succeeded().result());
         clock.days = 4;
         long shared = anchor(1);
         snapshot("first");
@@ -120,15 +124,18 @@ class ForkedLogTest {
         }
 
         for (int day = 0; day < 3; day++) {
-            String period = " --since " + first.plusDays(day) + "T00:00:00Z --until " + first.plusDays(day + 1) + "T00:00:00Z";
+            String period =
+                    " --since " + first.plusDays(day) + "T00:00:00Z --until " + first.plusDays(day + 1) + "T00:00:00Z";
             String said = check("audit disclose --show what" + period, day == 1);
             assertEquals(day != 1, said.contains("complete"), said);
         }
         assertContains(check("audit summarize --at-most LOGIN:failed=5", true), "not counting lost records");
 
         Path evidence = folder.resolve("evidence.zip");
-        node.run("compliance collect --pin acme=env:PIN --out {} --anchor {}", evidence, anchorFile()).succeeded();
-        assertContains(Unpacked.of(evidence).result("self-tests"), "not seen: The store went on without another history");
+        node.run("compliance collect --pin acme=env:PIN --out {} --anchor {}", evidence, anchorFile())
+                .succeeded();
+        assertContains(
+                Unpacked.of(evidence).result("self-tests"), "not seen: The store went on without another history");
     }
 
     /** Writes a file, and has both checkers read it. */
@@ -137,10 +144,17 @@ class ForkedLogTest {
         Path keys = folder.resolve("keys");
         Files.deleteIfExists(file);
         node.run(command + " --anchor {} --out {}", anchorFile(), file).succeeded();
-        String first = node.run("audit check {} --checkpoint-keys {} --anchor {}", file, keys, anchorFile()).succeeded().result();
+        String first = node.run("audit check {} --checkpoint-keys {} --anchor {}", file, keys, anchorFile())
+                .succeeded()
+                .result();
         assertEquals(hasLost, first.contains("Reservation:"), first);
         Process checker = new ProcessBuilder(
-                        "python3", "-B", "audit/check.py", file.toString(), "--checkpoint-keys=" + keys, "--anchor=" + anchorFile())
+                        "python3",
+                        "-B",
+                        "audit/check.py",
+                        file.toString(),
+                        "--checkpoint-keys=" + keys,
+                        "--anchor=" + anchorFile())
                 .redirectErrorStream(true)
                 .start();
         String second = new String(checker.getInputStream().readAllBytes(), UTF_8);
@@ -172,7 +186,10 @@ class ForkedLogTest {
 
     /** Adds records, keeps their checkpoint, and returns its size. */
     private long anchor(int records) throws Exception {
-        node.runtime().auditLog().append(Collections.nCopies(records, AuditEvent.of(AuditAction.LOGOUT).build()));
+        node.runtime()
+                .auditLog()
+                .append(Collections.nCopies(
+                        records, AuditEvent.of(AuditAction.LOGOUT).build()));
         SignedNote note = node.runtime().checkpoints().make();
         Files.writeString(anchorFile(), note.format() + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         return Checkpoint.parse(note.text()).size();

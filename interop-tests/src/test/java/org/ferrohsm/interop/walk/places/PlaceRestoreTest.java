@@ -141,13 +141,17 @@ class PlaceRestoreTest {
         for (String name : List.of("stolen", "sound")) {
             Path pem = folder.resolve(name + ".pem");
             node.asUser("key generate --type ec:P-256 --label {}", name).succeeded();
-            node.asUser("cert sign root --for {} --name web.example --out {}", name, pem).succeeded();
+            node.asUser("cert sign root --for {} --name web.example --out {}", name, pem)
+                    .succeeded();
             BackedUpStore.save(node);
             if (name.equals("stolen")) {
-                node.asUser("cert revoke root --certificate {} --reason key-compromise", pem).succeeded();
+                node.asUser("cert revoke root --certificate {} --reason key-compromise", pem)
+                        .succeeded();
             }
             node.asUser("key destroy {}", name).succeeded();
-            String said = node.asUser("key recover {} --from {}", name, store.place).succeeded().text();
+            String said = node.asUser("key recover {} --from {}", name, store.place)
+                    .succeeded()
+                    .text();
             assertEquals(name.equals("stolen"), said.contains("its certificate was REVOKED"), said);
         }
     }
@@ -231,7 +235,8 @@ class PlaceRestoreTest {
             Files.writeString(each.file("ferrohsm.conf"), "backup.wait = 0\n", StandardOpenOption.APPEND);
             try (each) {
                 each.start();
-                each.asUser("key generate --type aes:256 --label {}", each == clone ? "second" : "first").succeeded();
+                each.asUser("key generate --type aes:256 --label {}", each == clone ? "second" : "first")
+                        .succeeded();
             }
             Files.writeString(each.file("ferrohsm.conf"), "backup.to = " + store.place, StandardOpenOption.APPEND);
             try (each) {

@@ -39,7 +39,8 @@ record Database(String url, Path folder) {
 
     /** Removes all by which a node tells the others of a loss. */
     List<String> removeTraces() {
-        String entries = "DELETE FROM entry WHERE name = 'audit.backup.history.traces' OR name LIKE 'audit.anchor.%.contradiction'";
+        String entries =
+                "DELETE FROM entry WHERE name = 'audit.backup.history.traces' OR name LIKE 'audit.anchor.%.contradiction'";
         return isPostgres() ? List.of(entries, "UPDATE state SET lost = false") : List.of(entries);
     }
 

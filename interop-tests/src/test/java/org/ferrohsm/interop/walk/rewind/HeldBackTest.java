@@ -51,7 +51,8 @@ class HeldBackTest extends WithSnapshots {
             long key = program.generate("stopped");
             program.generate("free");
             program.copyToSession(key, "copy");
-            Stream.of("stopped", "free", "copy").forEach(label -> program.sign(label).succeeded());
+            Stream.of("stopped", "free", "copy")
+                    .forEach(label -> program.sign(label).succeeded());
             save();
             database().run(database().save("before"));
             node.asUser("key suspend stopped").succeeded();
@@ -75,15 +76,20 @@ class HeldBackTest extends WithSnapshots {
 
     @Test
     void only_the_clients_stop_that_have_lost_a_credential_or_a_right() throws IOException {
-        node.asOfficer("issuer create login --audience shop --url https://login.example").succeeded();
+        node.asOfficer("issuer create login --audience shop --url https://login.example")
+                .succeeded();
         String revoked = client("revoked");
-        String id = node.run("client list --credentials --json").json().findValuesAsText("id").get(0);
+        String id = node.run("client list --credentials --json")
+                .json()
+                .findValuesAsText("id")
+                .get(0);
         List<String> stopped = List.of(revoked, client("removed"), client("narrowed"));
         String honest = client("honest");
         lose(() -> {
             node.asOfficer("client revoke revoked {}", id).succeeded();
             node.asOfficer("client remove removed").succeeded();
-            node.asOfficer("client add narrowed --replace --owner olga --keys * --allow verify").succeeded();
+            node.asOfficer("client add narrowed --replace --owner olga --keys * --allow verify")
+                    .succeeded();
         });
 
         try (ServiceInThisJvm service = new ServiceInThisJvm(node.environment(), Clock.systemUTC())) {
@@ -92,18 +98,26 @@ class HeldBackTest extends WithSnapshots {
 
             resume("").succeeded();
             assertEquals(List.of(200, 200), signatureAndJwt(service, honest));
-            assertEquals(List.of(401, 401, 403), stopped.stream().map(token -> signatureAndJwt(service, token).get(0)).toList());
+            assertEquals(
+                    List.of(401, 401, 403),
+                    stopped.stream()
+                            .map(token -> signatureAndJwt(service, token).get(0))
+                            .toList());
         }
         assertSettled();
     }
 
     @Test
     void a_jwt_whose_key_the_other_history_has_revoked_is_not_accepted() throws IOException {
-        node.asOfficer("issuer create login --audience shop --url https://login.example").succeeded();
+        node.asOfficer("issuer create login --audience shop --url https://login.example")
+                .succeeded();
         String token = client("app");
         JsonNode jwt;
         try (ServiceInThisJvm service = new ServiceInThisJvm(node.environment(), Clock.systemUTC())) {
-            jwt = new Web(service.url(), token).post("issuers/login/tokens", "{}").succeeded().json();
+            jwt = new Web(service.url(), token)
+                    .post("issuers/login/tokens", "{}")
+                    .succeeded()
+                    .json();
             assertTrue(accepts(service, token, jwt));
         }
         lose(() -> node.asOfficer("issuer revoke login").succeeded());
@@ -119,17 +133,24 @@ class HeldBackTest extends WithSnapshots {
     }
 
     private String client(String name) {
-        node.asOfficer("client add {} --owner olga --keys * --allow sign,introspect --issuers login", name).succeeded();
+        node.asOfficer("client add {} --owner olga --keys * --allow sign,introspect --issuers login", name)
+                .succeeded();
         return node.asOfficer("client token {}", name).succeeded().result().strip();
     }
 
     private static List<Integer> signatureAndJwt(ServiceInThisJvm service, String token) {
         Web web = new Web(service.url(), token);
-        return List.of(web.post("keys/old/sign", "{'data': 'AAAA'}").code(), web.post("issuers/login/tokens", "{}").code());
+        return List.of(
+                web.post("keys/old/sign", "{'data': 'AAAA'}").code(),
+                web.post("issuers/login/tokens", "{}").code());
     }
 
     private static boolean accepts(ServiceInThisJvm service, String token, JsonNode jwt) {
-        return new Web(service.url(), token).post("issuers/login/verify", "{'token': '" + jwt.path("token").asText() + "', 'audience': 'shop'}").json().path("valid").asBoolean();
+        return new Web(service.url(), token)
+                .post("issuers/login/verify", "{'token': '" + jwt.path("token").asText() + "', 'audience': 'shop'}")
+                .json()
+                .path("valid")
+                .asBoolean();
     }
 
     @Test
@@ -156,12 +177,19 @@ class HeldBackTest extends WithSnapshots {
             database.run(database.save("lost"));
             node.start();
         });
-        node.runtime().auditLog().append(Collections.nCopies(30, AuditEvent.of(AuditAction.SELF_TEST).build()));
+        node.runtime()
+                .auditLog()
+                .append(Collections.nCopies(
+                        30, AuditEvent.of(AuditAction.SELF_TEST).build()));
         node.runtime().checkpoints().make();
         node.stop();
-        database.run(List.of(
-                "REPLACE INTO entry SELECT * FROM " + database.copyOf("entry", "lost") + " WHERE name LIKE 'audit.backup.place.%'",
-                "DELETE FROM audit WHERE abs(seq - (SELECT max(seq) FROM " + database.copyOf("audit", "lost") + ")) <= 2"), database.removeTraces());
+        database.run(
+                List.of(
+                        "REPLACE INTO entry SELECT * FROM " + database.copyOf("entry", "lost")
+                                + " WHERE name LIKE 'audit.backup.place.%'",
+                        "DELETE FROM audit WHERE abs(seq - (SELECT max(seq) FROM " + database.copyOf("audit", "lost")
+                                + ")) <= 2"),
+                database.removeTraces());
 
         node.start();
         node.runtime().histories().look(true);
@@ -183,7 +211,17 @@ class HeldBackTest extends WithSnapshots {
             Files.write(planted.resolve("0000000000.backup"), new byte[500]);
             Files.write(planted.resolve("0000000001.increment"), new byte[500]);
             try (RootKey own = RootKey.generate(new SecureRandom())) {
-                Files.write(planted.resolve(Lineage.FILE), new Lineage(name, "stranger", 0, far, new byte[32], Optional.of(new RestoredFrom(log, far, 0)), List.of()).seal(own));
+                Files.write(
+                        planted.resolve(Lineage.FILE),
+                        new Lineage(
+                                        name,
+                                        "stranger",
+                                        0,
+                                        far,
+                                        new byte[32],
+                                        Optional.of(new RestoredFrom(log, far, 0)),
+                                        List.of())
+                                .seal(own));
             }
         }
 

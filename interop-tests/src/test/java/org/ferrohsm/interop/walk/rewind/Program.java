@@ -37,7 +37,12 @@ final class Program implements AutoCloseable {
     }
 
     long copyToSession(long key, String label) {
-        return session.copy(key, Template.builder().put(Cka.CKA_TOKEN, false).put(Cka.CKA_LABEL, label).build());
+        return session.copy(
+                key,
+                Template.builder()
+                        .put(Cka.CKA_TOKEN, false)
+                        .put(Cka.CKA_LABEL, label)
+                        .build());
     }
 
     Answer sign(String label) {

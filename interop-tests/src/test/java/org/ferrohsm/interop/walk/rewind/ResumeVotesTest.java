@@ -103,7 +103,8 @@ class ResumeVotesTest extends WithSnapshots {
         govern(QUORUM);
         Path policy = node.file("policy.json");
         Files.writeString(policy, Files.readString(policy).replace(": 1", ": 2"));
-        lose(() -> approvedBy("ann", () -> node.asOfficer("policy apply {}", policy)).succeeded());
+        lose(() -> approvedBy("ann", () -> node.asOfficer("policy apply {}", policy))
+                .succeeded());
 
         approve("ann", resume("--set-aside"));
         approvedBy("bob", () -> resume("--set-aside")).succeeded();
@@ -119,7 +120,8 @@ class ResumeVotesTest extends WithSnapshots {
         save();
         database().run(database().save("resumed"));
 
-        List<String> keep = List.of("REPLACE INTO entry SELECT * FROM " + database().copyOf("entry", "resumed") + " WHERE name LIKE 'audit.backup.%'");
+        List<String> keep = List.of("REPLACE INTO entry SELECT * FROM "
+                + database().copyOf("entry", "resumed") + " WHERE name LIKE 'audit.backup.%'");
         revert(snapshot, () -> database().run(keepsEntry ? keep : List.of()));
         assertWaits(sign("old"));
 

@@ -92,7 +92,8 @@ class RewindInsiderTest {
                     database.run(database.putBack("copy" + copy));
                     node.start();
                     Answer refusal = node.asUser("key generate --type aes:128 --label forbidden");
-                    assertTrue(!refusal.done() && refusal.text().matches("(?s).*anchor.*no key works.*"), refusal.text());
+                    assertTrue(
+                            !refusal.done() && refusal.text().matches("(?s).*anchor.*no key works.*"), refusal.text());
                     node.stop();
                 }
                 database.run(database.putBack("newest"));
@@ -160,7 +161,9 @@ class RewindInsiderTest {
             succeeded.addAll(tryForbidden(key));
 
             if (succeeded.isEmpty()) {
-                String answer = nodes.get(suspending).asUser("key generate --type aes:128 --label forbidden").text();
+                String answer = nodes.get(suspending)
+                        .asUser("key generate --type aes:128 --label forbidden")
+                        .text();
                 assertTrue(answer.contains("the audit log"), answer);
                 restartOn("new" + step);
                 programs.forEach(program -> program.sign("other").succeeded());
@@ -242,7 +245,10 @@ class RewindInsiderTest {
         private void grow() {
             late.start();
             // The other nodes may have told it of the loss, and it then makes no keys.
-            late.runtime().auditLog().append(Collections.nCopies(40, AuditEvent.of(AuditAction.SELF_TEST).build()));
+            late.runtime()
+                    .auditLog()
+                    .append(Collections.nCopies(
+                            40, AuditEvent.of(AuditAction.SELF_TEST).build()));
             late.stop();
         }
 

@@ -68,7 +68,8 @@ class StoreResumeTest extends WithSnapshots {
         lose(() -> {
             node.asUser("token set-pin --new-pin env:NEXT").succeeded();
             node.asOfficer("token init --label second --pin env:PIN").succeeded();
-            node.asUser("key generate --type ec:P-256 --label inside --token second").succeeded();
+            node.asUser("key generate --type ec:P-256 --label inside --token second")
+                    .succeeded();
         });
         assertWaits(sign("old"));
 
@@ -91,7 +92,8 @@ class StoreResumeTest extends WithSnapshots {
         resume("--partly").succeeded();
         sign("single").succeeded();
         assertSays("384", node.asUser("key show twin").succeeded());
-        node.asUser("key recover twin --from {} --as-import --label theirs", place).succeeded();
+        node.asUser("key recover twin --from {} --as-import --label theirs", place)
+                .succeeded();
         sign("theirs").succeeded();
         assertSettled();
     }
@@ -129,7 +131,10 @@ class StoreResumeTest extends WithSnapshots {
     void a_restore_picks_the_shorter_history_that_has_taken_the_longer_one() {
         lose(() -> {
             generate("lost").succeeded();
-            node.runtime().auditLog().append(Collections.nCopies(200, AuditEvent.of(AuditAction.SELF_TEST).build()));
+            node.runtime()
+                    .auditLog()
+                    .append(Collections.nCopies(
+                            200, AuditEvent.of(AuditAction.SELF_TEST).build()));
         });
         resume("").succeeded();
         generate("later").succeeded();

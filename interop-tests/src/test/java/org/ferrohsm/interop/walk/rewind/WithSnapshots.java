@@ -69,7 +69,10 @@ abstract class WithSnapshots {
         Node machine = new Node(home, "sqlite:" + home.resolve("store.db"));
         machines.add(machine);
         machine.environment().putAll(Map.of("HOME", folder.toString(), "PASSPHRASE", PASSPHRASE, "NEXT", "13572468"));
-        unchecked(() -> Files.writeString(machine.file("ferrohsm.conf"), "backup.to = " + place + "\naudit.anchors = file:" + folder.resolve("anchor") + "\n", StandardOpenOption.APPEND));
+        unchecked(() -> Files.writeString(
+                machine.file("ferrohsm.conf"),
+                "backup.to = " + place + "\naudit.anchors = file:" + folder.resolve("anchor") + "\n",
+                StandardOpenOption.APPEND));
         return machine;
     }
 
@@ -145,7 +148,10 @@ abstract class WithSnapshots {
     }
 
     List<String> labels(String options) {
-        return node.asUser("key list --json " + options).succeeded().json().findValuesAsText("label").stream().distinct().sorted().toList();
+        return node.asUser("key list --json " + options).succeeded().json().findValuesAsText("label").stream()
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     Answer enroll(String person) {
@@ -161,7 +167,8 @@ abstract class WithSnapshots {
         if (policies == 0) {
             enroll("ann").succeeded();
         }
-        Path policy = node.write("policy.json", POLICY.formatted(++policies, rule).getBytes(UTF_8));
+        Path policy =
+                node.write("policy.json", POLICY.formatted(++policies, rule).getBytes(UTF_8));
         Supplier<Answer> apply = () -> node.asOfficer("policy apply {}", policy);
         Answer first = apply.get();
         if (!first.done()) {
@@ -176,8 +183,13 @@ abstract class WithSnapshots {
 
     void vote(String verb, String person, Answer waiting) {
         assertEquals(NEEDS_VOTES, waiting.code(), waiting.text());
-        String request = REQUEST.matcher(waiting.text()).results().reduce((earlier, later) -> later).orElseThrow().group(1);
-        node.run("approval {} {} --key {} --passphrase env:PASSPHRASE --yes", verb, request, folder.resolve(person)).succeeded();
+        String request = REQUEST.matcher(waiting.text())
+                .results()
+                .reduce((earlier, later) -> later)
+                .orElseThrow()
+                .group(1);
+        node.run("approval {} {} --key {} --passphrase env:PASSPHRASE --yes", verb, request, folder.resolve(person))
+                .succeeded();
     }
 
     /** Fails unless the call needs a vote, and returns its answer after that. */
