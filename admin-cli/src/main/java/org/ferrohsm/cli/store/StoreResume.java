@@ -117,7 +117,7 @@ final class StoreResume extends Verb {
         if (setAside || !other.obstacles().isEmpty()) {
             lines.add("Repeat any suspension, revocation or other change that you need and that was not taken."
                     + (other.canBeTaken()
-                            ? " Its keys stay in the place: see `ferrohsm backup show PLACE --as-import`."
+                            ? " Its keys stay in the place: see `ferrohsm backup show PLACE`."
                             : ""));
         }
         if (hasMore) {

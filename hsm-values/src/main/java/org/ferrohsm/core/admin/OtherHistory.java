@@ -36,7 +36,8 @@ public record OtherHistory(
         public void requirePossible(boolean canBeTaken, List<String> obstacles) {
             if (this != SET_ASIDE && !canBeTaken) {
                 throw Fault.ACTION_PROHIBITED.because(
-                        "nothing of the other history can be taken. To go on without it, run `ferrohsm store resume --set-aside`");
+                        "nothing of the other history can be taken. If a place is away, bring it back. If a restore has replaced this store, switch it off."
+ + " Only if that history is lost or was a test, run `ferrohsm store resume --set-aside`");
             }
             if (this == TAKE && !obstacles.isEmpty()) {
                 throw Fault.ACTION_PROHIBITED.because(

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.history;
 
+import org.ferrohsm.core.backup.ChainEnd;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -424,7 +426,10 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
         return store.read(rows::stored).forks();
     }
 
-    /** A sentence for each place that the last look has not read. */
+    /** The chains of those histories, which are never deleted. */
+public List<String> keptChains() { return store.read(rows::stored).chains().stream().filter(end -> !end.isOwn()).map(ChainEnd::chain).toList(); }
+
+/** A sentence for each place that the last look has not read. */
     public List<String> unread() {
         return looks.stream()
                 .flatMap(

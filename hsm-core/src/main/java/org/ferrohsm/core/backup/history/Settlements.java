@@ -115,7 +115,7 @@ record Settlements(
     private Fork fork(Branch branch, LogFork.Outcome outcome) {
         return new Fork(
                 branch.log(),
-                branch.from().count(),
+                (branch.isSettled() ? branch.from() : branch.since()).count(),
                 branch.end(),
                 outcome,
                 branch.writer(),

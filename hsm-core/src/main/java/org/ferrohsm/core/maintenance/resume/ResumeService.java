@@ -23,7 +23,9 @@ import org.ferrohsm.store.api.StoreWriter;
 /** Shows a store's other history, and takes it or sets it aside in one transaction. */
 public record ResumeService(ResumeParts parts) {
     /** See {@link org.ferrohsm.core.admin.StoreOperations#otherHistory}. */
-    public Optional<OtherHistory> describe() {
+    public Optional<OtherHistory> describe() { RunningCall.slow();
+// The anchors can only be asked once a log that has gone back is usable again.
+parts.watch().look(false); parts.anchoring().deliver();
         return compare()
                 .map(other -> parts.store()
                         .read(tx -> other.plan(
@@ -67,8 +69,6 @@ public record ResumeService(ResumeParts parts) {
     /** Of several histories, it takes the longest. Records that no place has go with it. */
     private Optional<Comparison> compare() {
         RunningCall.slow();
-        parts.watch().look(false);
-        parts.anchoring().deliver();
         Divergence found = parts.watch().look(true);
         if (!found.olderNodes().isEmpty()) {
             throw Fault.ACTION_PROHIBITED.because(

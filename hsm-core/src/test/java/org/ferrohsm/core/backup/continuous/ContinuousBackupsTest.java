@@ -270,7 +270,7 @@ class ContinuousBackupsTest {
             fixture.hsm.continuousBackups().flush();
             assertEquals(2, store.chains().size());
             assertTrue(store.files().containsAll(original));
-            assertTrue(notices(fixture).contains("another history of this store"), notices(fixture));
+            assertEquals(List.of(original.get(0).log() + "/" + original.get(0).chain()), fixture.hsm.histories().keptChains());
         }
     }
 
