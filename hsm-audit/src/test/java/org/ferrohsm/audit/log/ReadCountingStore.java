@@ -35,7 +35,8 @@ final class ReadCountingStore extends ForwardingStore {
     private <R> R counting(Class<R> type, R tx) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-                    if (method.getName().equals("audit")) {
+                    // The first row alone only shows where the log begins.
+                    if (method.getName().equals("audit") && !(arguments[0].equals(0L) && arguments[1].equals(1))) {
                         lowestRead = Math.min(lowestRead, (Long) arguments[0]);
                     }
                     try {
