@@ -12,9 +12,11 @@ final class HistoryFindings {
     private static final Duration SHOWN = Duration.ofDays(7);
     private static final String RESUME = "ferrohsm store resume";
 
-    private static final String SHOW = "`ferrohsm backup show PLACE` lists the keys that only the place has: docs/runbooks/history.md"; private static final int MOST_CHAINS = 20;
+    private static final String SHOW =
+            "`ferrohsm backup show PLACE` lists the keys that only the place has: docs/runbooks/history.md";
+    private static final int MOST_CHAINS = 20;
 
-private HistoryFindings() {}
+    private HistoryFindings() {}
 
     static void of(Examination examination) {
         HistoryWatch watch = examination.runtime().histories();
@@ -45,9 +47,17 @@ private HistoryFindings() {}
                         .advice(
                                 "unless a failover, a snapshot or a test copy explains that, investigate: docs/runbooks/history.md")
                         .reveals(Observation.Detail.FILES));
-        watch.keptChains().stream().limit(MOST_CHAINS).forEach(chain -> examination.warning(FindingKind.HISTORY, "the chain " + chain + " is kept because it has another history, and may have the only copy of a key")
-.about("kept").advice(SHOW).reveals(Observation.Detail.FILES));
-watch.doubts()
+        watch.keptChains().stream()
+                .limit(MOST_CHAINS)
+                .forEach(chain -> examination
+                        .warning(
+                                FindingKind.HISTORY,
+                                "the chain " + chain
+                                        + " is kept because it has another history, and may have the only copy of a key")
+                        .about("kept")
+                        .advice(SHOW)
+                        .reveals(Observation.Detail.FILES));
+        watch.doubts()
                 .forEach(doubt -> examination
                         .warning(FindingKind.HISTORY, doubt)
                         .about("chain")

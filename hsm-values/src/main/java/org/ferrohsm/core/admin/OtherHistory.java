@@ -37,7 +37,7 @@ public record OtherHistory(
             if (this != SET_ASIDE && !canBeTaken) {
                 throw Fault.ACTION_PROHIBITED.because(
                         "nothing of the other history can be taken. If a place is away, bring it back. If a restore has replaced this store, switch it off."
- + " Only if that history is lost or was a test, run `ferrohsm store resume --set-aside`");
+                                + " Only if that history is lost or was a test, run `ferrohsm store resume --set-aside`");
             }
             if (this == TAKE && !obstacles.isEmpty()) {
                 throw Fault.ACTION_PROHIBITED.because(

@@ -269,7 +269,7 @@ public final class ContinuousBackups implements AutoCloseable {
         for (FailedChore.Kind chore : FailedChore.Kind.values()) {
             chore.load(parts, tx, name).map(FailedChore::text).ifPresent(notices::add);
         }
-        
+
         if (!state.keptForSeals.isEmpty()) {
             notices.add("the chain " + state.keptForSeals + " in " + name + " is kept because earlier seals open it:"
                     + " delete it after `ferrohsm backup verify` has succeeded with the seal from your safe");

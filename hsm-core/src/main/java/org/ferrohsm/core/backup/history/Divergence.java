@@ -67,7 +67,8 @@ public record Divergence(List<Explained> explained, List<Trace> unknown, List<St
                         + " that this store lacks, written by " + branch.writer()
                         + ": an older copy of the store has been put back, or two copies are in use";
             case REPLACED ->
-                "the store that a restore has replaced by this one has made changes since, on " + branch.writer() + ": switch that machine off";
+                "the store that a restore has replaced by this one has made changes since, on " + branch.writer()
+                        + ": switch that machine off";
             case REPLACEMENT ->
                 "a restore has replaced this store by another, which has run on " + branch.writer()
                         + ": switch this machine off, unless that was only a test";

@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.history;
 
-import org.ferrohsm.core.backup.ChainEnd;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,6 +29,7 @@ import org.ferrohsm.audit.log.LogPoint;
 import org.ferrohsm.audit.record.Actor;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.LogFork;
+import org.ferrohsm.core.backup.ChainEnd;
 import org.ferrohsm.core.backup.continuous.ContinuousBackups;
 import org.ferrohsm.core.backup.continuous.SenderParts;
 import org.ferrohsm.core.backup.restore.Baseline;
@@ -427,9 +426,14 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
     }
 
     /** The chains of those histories, which are never deleted. */
-public List<String> keptChains() { return store.read(rows::stored).chains().stream().filter(end -> !end.isOwn()).map(ChainEnd::chain).toList(); }
+    public List<String> keptChains() {
+        return store.read(rows::stored).chains().stream()
+                .filter(end -> !end.isOwn())
+                .map(ChainEnd::chain)
+                .toList();
+    }
 
-/** A sentence for each place that the last look has not read. */
+    /** A sentence for each place that the last look has not read. */
     public List<String> unread() {
         return looks.stream()
                 .flatMap(

@@ -16,6 +16,7 @@ import org.ferrohsm.audit.log.AuditSource;
 import org.ferrohsm.audit.log.LogPoint;
 import org.ferrohsm.audit.log.TokenSummary;
 import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.audit.record.LogFork;
 import org.ferrohsm.audit.tlog.TreeHash;
 import org.ferrohsm.core.backup.ChainEnd;
 import org.ferrohsm.core.backup.place.Place;
@@ -28,8 +29,8 @@ import org.ferrohsm.store.api.TokenStore;
 
 /** Reads the rows that a store had at a record from a place, into memory. */
 public record ChainStates(Place place, SealKeySource seals, Path scratch) {
-    /** The rows as they were at {@code point}, and what the log then said of each token. */
-    public record State(TokenStore rows, LogPoint point, Map<UUID, TokenSummary> logged) {}
+    /** The rows as they were at {@code point}, and what the log then said of each token and of other histories. */
+    public record State(TokenStore rows, LogPoint point, Map<UUID, TokenSummary> logged, List<LogFork> forks) {}
 
     /**
      * The rows in one file of a chain.
@@ -90,17 +91,18 @@ public record ChainStates(Place place, SealKeySource seals, Path scratch) {
         try (OpenChain chain = new OpenChain(copy, seals)) {
             AuditSource log = rows.write(chain::restore);
             Map<UUID, TokenSummary> logged = new HashMap<>();
+            List<LogFork> forks = new ArrayList<>();
             LogPoint point = LogPoint.START;
             for (AuditRow row = log.next(); row != null; row = log.next()) {
                 point = LogPoint.of(row.seq() + 1, TreeHash.leaf(row.record()));
-                AuditRecord.of(row)
-                        .ifPresent(record -> Optional.ofNullable(record.event().token())
-                                .ifPresent(token -> logged.put(
-                                        token,
-                                        logged.getOrDefault(token, TokenSummary.NONE)
-                                                .after(record))));
+                Optional<AuditRecord> parsed = AuditRecord.of(row);
+                parsed.flatMap(record -> LogFork.of(record.event())).ifPresent(forks::add);
+                parsed.ifPresent(record -> Optional.ofNullable(record.event().token())
+                        .ifPresent(token -> logged.put(
+                                token,
+                                logged.getOrDefault(token, TokenSummary.NONE).after(record))));
             }
-            return new State(rows, point, logged);
+            return new State(rows, point, logged, forks);
         }
     }
 }

@@ -55,6 +55,9 @@ public final class PlaceReader {
     private final Progress progress;
     private final Map<String, ChainFetcher> fetchers = new HashMap<>();
 
+    /** The chains whose changes the chosen one has taken or set aside. */
+    private Set<String> settled = Set.of();
+
     /** The copies are written to {@code scratch}, which the caller deletes. */
     public PlaceReader(Place place, SealKeySource seals, Path scratch, Progress progress) {
         this.place = place;
@@ -142,7 +145,9 @@ public final class PlaceReader {
         LaterChanges later = new LaterChanges(place.name(), log, copy.last().number() + 1, until);
         try {
             for (ListedChain chain : ListedChain.all(place, log + "/")) {
-                later.add(fetcher(chain), seals);
+                if (!settled.contains(chain.name())) {
+                    later.add(fetcher(chain), seals);
+                }
             }
         } catch (IOException e) {
             later.noteUnread(String.valueOf(e.getMessage()));
@@ -397,6 +402,7 @@ public final class PlaceReader {
 
     private Chosen warned(Chosen chosen, Rivals rivals) {
         List<String> warnings = new ArrayList<>(chosen.warnings);
+        settled = rivals.settled();
         warnings.addAll(rivals.passedOver());
         rivals.open()
                 .forEach((name, what) -> warnings.add(

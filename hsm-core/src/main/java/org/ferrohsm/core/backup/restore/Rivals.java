@@ -35,8 +35,14 @@ import org.ferrohsm.core.seal.SealKeySource;
  * @param passedOver a sentence for each history that the chain's store has set aside, or that cannot be compared with it
  * @param replaced the logs that restores have replaced, as authentic lineages say
  * @param accounted the chains that provably have nothing which this one has not taken or set aside
+ * @param settled those of them that have another history
  */
-record Rivals(Map<String, String> open, List<String> passedOver, Set<UUID> replaced, Set<String> accounted) {
+record Rivals(
+        Map<String, String> open,
+        List<String> passedOver,
+        Set<UUID> replaced,
+        Set<String> accounted,
+        Set<String> settled) {
     /** Reads the record at the end of a chain's full backup. */
     interface Manifests {
         Optional<AuditRecord> recordOf(String chain) throws IOException;
@@ -63,13 +69,21 @@ record Rivals(Map<String, String> open, List<String> passedOver, Set<UUID> repla
                     new LinkedHashMap<>(),
                     new ArrayList<>(),
                     replacedLogs(place, file -> Lineage.open(file, keys.first())),
-                    new HashSet<>(found.listed()));
+                    new HashSet<>(found.listed()),
+                    new HashSet<>());
             found.branches().stream()
                     .filter(Branch::isOpen)
                     .flatMap(branch -> branch.chains().stream())
                     .map(ChainEnd::chain)
                     .forEach(rivals.accounted::remove);
             rivals.accounted.removeAll(found.doubts().keySet());
+            Stream.concat(
+                            baseline.known().values().stream(),
+                            found.branches().stream()
+                                    .filter(Branch::isSettled)
+                                    .flatMap(branch -> branch.chains().stream()))
+                    .filter(end -> !end.isOwn() && rivals.accounted.contains(end.chain()))
+                    .forEach(end -> rivals.settled.add(end.chain()));
             found.branches().stream()
                     .filter(branch -> branch.isOpen() && !continues(branch, log))
                     .forEach(branch -> rivals.open.put(branch.chains().get(0).chain(), describe(branch)));

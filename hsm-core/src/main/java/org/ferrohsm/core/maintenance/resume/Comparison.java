@@ -21,6 +21,7 @@ import org.ferrohsm.audit.log.TokenSummary;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.audit.record.Impact;
+import org.ferrohsm.audit.record.LogFork;
 import org.ferrohsm.core.backup.history.Trace;
 import org.ferrohsm.core.backup.restore.Baseline;
 import org.ferrohsm.core.backup.restore.Branch;
@@ -46,6 +47,7 @@ final class Comparison {
     private Optional<TokenStore> theirRows = Optional.empty();
     private Optional<TokenStore> baseRows = Optional.empty();
     private Optional<String> whyUnread = Optional.empty();
+    private List<LogFork> theirForks = List.of();
 
     Comparison(ResumeParts parts, Optional<Branch> branch, List<Trace> unknown) {
         this.parts = parts;
@@ -77,6 +79,7 @@ final class Comparison {
                 throw Fault.DATA_INVALID.because("its rows are not what its audit log says");
             }
             theirRows = Optional.of(state.rows());
+            theirForks = state.forks();
         } catch (HsmException e) {
             if (e.fault() != Fault.DATA_INVALID) {
                 throw e;
@@ -146,6 +149,15 @@ final class Comparison {
     /** What cannot be taken, whichever token it concerns. */
     List<String> obstacles() {
         return obstacles;
+    }
+
+    /** What the other history has decided on a third one, if anything. */
+    Optional<LogFork.Outcome> decisionOn(Branch third) {
+        return theirForks.stream()
+                .filter(fork -> new LogPoint(fork.end(), fork.head()).equals(third.end()))
+                .map(LogFork::outcome)
+                .filter(outcome -> outcome != LogFork.Outcome.USES)
+                .findFirst();
     }
 
     boolean canBeTaken() {

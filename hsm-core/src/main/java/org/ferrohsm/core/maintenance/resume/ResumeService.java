@@ -3,6 +3,7 @@
 package org.ferrohsm.core.maintenance.resume;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -10,6 +11,7 @@ import org.ferrohsm.audit.record.LogFork;
 import org.ferrohsm.core.admin.OtherHistory;
 import org.ferrohsm.core.backup.history.Divergence;
 import org.ferrohsm.core.backup.history.Trace;
+import org.ferrohsm.core.backup.restore.Branch;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.Requester;
 import org.ferrohsm.core.governance.Resumption;
@@ -23,9 +25,11 @@ import org.ferrohsm.store.api.StoreWriter;
 /** Shows a store's other history, and takes it or sets it aside in one transaction. */
 public record ResumeService(ResumeParts parts) {
     /** See {@link org.ferrohsm.core.admin.StoreOperations#otherHistory}. */
-    public Optional<OtherHistory> describe() { RunningCall.slow();
-// The anchors can only be asked once a log that has gone back is usable again.
-parts.watch().look(false); parts.anchoring().deliver();
+    public Optional<OtherHistory> describe() {
+        RunningCall.slow();
+        // The anchors can only be asked once a log that has gone back is usable again.
+        parts.watch().look(false);
+        parts.anchoring().deliver();
         return compare()
                 .map(other -> parts.store()
                         .read(tx -> other.plan(
@@ -66,7 +70,7 @@ parts.watch().look(false); parts.anchoring().deliver();
                 .toList();
     }
 
-    /** Of several histories, it takes the longest. Records that no place has go with it. */
+    /** Of several histories, it takes the one that was written last. Records that no place has go with it. */
     private Optional<Comparison> compare() {
         RunningCall.slow();
         Divergence found = parts.watch().look(true);
@@ -83,7 +87,9 @@ parts.watch().look(false); parts.anchoring().deliver();
             return Optional.empty();
         }
         return Optional.of(new Comparison(
-                parts, open.stream().map(Divergence.Explained::branch).findFirst(), found.unknown()));
+                parts,
+                open.stream().map(Divergence.Explained::branch).max(Comparator.comparingLong(Branch::millis)),
+                found.unknown()));
     }
 
     /** See {@link org.ferrohsm.core.admin.StoreOperations#resume}. */
@@ -119,8 +125,28 @@ parts.watch().look(false); parts.anchoring().deliver();
                                     settlement.accept(tx);
                                     return true;
                                 })));
+        if (choice == OtherHistory.Choice.TAKE) {
+            takeDecisions(other, requester);
+        }
         // Until an anchor or a place has this, another rewind would undo it unnoticed.
         parts.anchoring().deliver(parts.checkpoints().make());
+    }
+
+    /** A history that was taken whole brings along what it had taken from others, or set aside. */
+    private void takeDecisions(Comparison taken, Requester requester) {
+        for (Divergence.Explained third : parts.watch().look(false).open()) {
+            taken.decisionOn(third.branch())
+                    .ifPresent(outcome -> parts.watch()
+                            .settle(
+                                    Optional.of(third.branch()),
+                                    List.of(),
+                                    outcome,
+                                    requester.actor(),
+                                    settlement -> parts.store().write(tx -> {
+                                        settlement.accept(tx);
+                                        return true;
+                                    })));
+        }
     }
 
     private static void apply(

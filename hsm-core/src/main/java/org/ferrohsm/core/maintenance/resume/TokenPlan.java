@@ -245,7 +245,7 @@ final class TokenPlan {
         AuditEvent.Builder event = resumption
                 .event()
                 .detail(isTaken ? "taken" : "dropped", was.text("taken").orElse(was.operation()))
-                .detail("change", ChangeList.sentence(change))
+                .detail("change", (isTaken ? "taken: " : "dropped: ") + ChangeList.sentence(change))
                 .detail("record", change.seq());
         Stream.of("label", "role", "user").forEach(name -> was.text(name).ifPresent(text -> event.detail(name, text)));
         return was.object() == null

@@ -270,7 +270,9 @@ class ContinuousBackupsTest {
             fixture.hsm.continuousBackups().flush();
             assertEquals(2, store.chains().size());
             assertTrue(store.files().containsAll(original));
-            assertEquals(List.of(original.get(0).log() + "/" + original.get(0).chain()), fixture.hsm.histories().keptChains());
+            assertEquals(
+                    List.of(original.get(0).log() + "/" + original.get(0).chain()),
+                    fixture.hsm.histories().keptChains());
         }
     }
 
