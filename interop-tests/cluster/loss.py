@@ -36,7 +36,8 @@ class Signers(contextlib.ExitStack):
 
     def await_more(self, signed=True):
         start = time.monotonic()
-        until(lambda: all(len(calls) >= 10 for calls in self.since(start, signed)), what=f"{self.label} to {'sign' if signed else 'be refused'}")
+        until(lambda: all(len(calls) >= 10 for calls in self.since(start, signed)),
+              what=f"{self.label} to {'sign' if signed else 'be refused'}")
 
     def away(self, start):
         """The seconds from `start` until every session had signed after its last failure."""
@@ -91,7 +92,7 @@ def lose_changes(database, machine, load, nodes):
         [request] = set(re.findall(r"[0-9a-f]{8}-[0-9a-f-]{27}(?!/)", machine.sh("ferrohsm store resume --yes", NEEDS_APPROVAL)))
         machine.sh(f"ferrohsm approval approve {request} --key officer.key --passphrase env:PASSPHRASE --yes; ferrohsm store resume --yes")
         for number, node in enumerate(nodes):
-            until(lambda: clients[number](f"create later{number}") == "OK")
+            until(lambda number=number: clients[number](f"create later{number}") == "OK")
             with node.shell():
                 assert machine.sh(f"ferrohsm key decrypt new --in order.encrypted {PIN}") == "order"
         machine.run(f"ferrohsm key list stolen {PIN}", says="suspended")
