@@ -239,7 +239,7 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
 
     /**
      * Makes sure that every anchor gets {@code newest}, even one that was configured after it was made, and returns the status of each. An
-     * anchor that does not have it afterwards has a problem or pending checkpoints.
+     * anchor that does not have it afterwards has a problem.
      */
     public List<Status> deliver(SignedNote newest) {
         long size = newest.claimedSize(tree.origin());

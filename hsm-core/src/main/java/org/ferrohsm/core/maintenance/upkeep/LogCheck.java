@@ -3,7 +3,6 @@
 package org.ferrohsm.core.maintenance.upkeep;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -96,10 +95,10 @@ final class LogCheck {
         }
         List<Anchoring.Status> anchors =
                 parts.anchoring().deliver(parts.checkpoints().make());
+        // Pending checkpoints alone are no failure: a busy store may have made another one since.
         String problems = anchors.stream()
-                .filter(anchor -> anchor.problem() != null || anchor.pending() > 0)
-                .map(anchor -> anchor.name() + ": "
-                        + Objects.requireNonNullElse(anchor.problem(), anchor.pending() + " checkpoints are waiting"))
+                .filter(anchor -> anchor.problem() != null)
+                .map(anchor -> anchor.name() + ": " + anchor.problem())
                 .collect(Collectors.joining("; "));
         return problems.isEmpty()
                 ? new Step(Upkeep.ANCHORS, Outcome.DONE, "Every anchor has the newest checkpoint.")
