@@ -80,7 +80,8 @@ final class Footprint {
         note(
                 "chains of backups",
                 files.stream()
-                        .map(file -> ChainFile.parse(file.name()).orElseThrow().prefix())
+                        .flatMap(file -> ChainFile.parse(file.name()).stream())
+                        .map(ChainFile::prefix)
                         .distinct()
                         .count());
     }
