@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.crypto.object.SharedKey;
@@ -90,13 +92,24 @@ public final class ObjectMerge {
 
     /** Whether the other history has destroyed a key, which only a user can move to the trash instead. */
     public boolean needsLogin() {
-        return taken.stream()
-                .anyMatch(id -> sides.theirs().objectVersion(token, id).isEmpty()
-                        && EntryKind.DESTROYED_KEY.in(token, id).exists(sides.theirs()));
+        return destroyed().stream()
+                .anyMatch(id -> EntryKind.DESTROYED_KEY.in(token, id).exists(sides.theirs()));
     }
 
-    /** Writes the rows. The caller has to record the token's new state root. */
-    public void apply(StoreWriter tx, StateRoot stateRoot, Optional<TokenAccess> login, long now) {
+    /** The objects that the other history has destroyed, and this one has. */
+    public List<UUID> destroyed() {
+        return taken.stream()
+                .filter(id -> sides.theirs().objectVersion(token, id).isEmpty())
+                .toList();
+    }
+
+    /**
+     * Writes the rows. The caller has to record the token's new state root.
+     *
+     * @param opened the {@link #destroyed} objects, if there is a login. Once a row has changed, no other opens until the log has that root
+     */
+    public void apply(
+            StoreWriter tx, StateRoot stateRoot, Optional<TokenAccess> login, Map<UUID, HsmObject> opened, long now) {
         for (UUID id : taken) {
             ObjectRow before = tx.object(token, id).orElse(null);
             ObjectRow after = sides.theirs().object(token, id).orElse(null);
@@ -111,7 +124,7 @@ public final class ObjectMerge {
                 }
                 tx.updateObject(after);
                 stateRoot.changed(tx, before, after);
-            } else if (login.isEmpty() || !trash(tx, login.get(), id, now)) {
+            } else if (login.isEmpty() || !trash(tx, login.get(), objectOf(before, opened), now)) {
                 StoredBytes.refund(tx, before);
                 tx.deleteObject(token, id);
                 stateRoot.removed(tx, before);
@@ -123,9 +136,16 @@ public final class ObjectMerge {
         }
     }
 
+    private static HsmObject objectOf(ObjectRow row, Map<UUID, HsmObject> opened) {
+        HsmObject object = opened.get(row.id());
+        if (object == null || object.version() != row.version()) {
+            throw Fault.FUNCTION_FAILED.because("an object has changed in the meantime: start again");
+        }
+        return object;
+    }
+
     /** Returns false for what is no key, and for a share, which must never come back. */
-    private static boolean trash(StoreWriter tx, TokenAccess login, UUID id, long now) {
-        HsmObject key = Objects.requireNonNull(login.load(id));
+    private static boolean trash(StoreWriter tx, TokenAccess login, HsmObject key, long now) {
         if (!key.isKey() || SharedKey.is(key.attributes())) {
             return false;
         }

@@ -4,8 +4,11 @@ package org.ferrohsm.core.maintenance.resume;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.record.LogFork;
 import org.ferrohsm.core.admin.OtherHistory;
@@ -19,6 +22,7 @@ import org.ferrohsm.core.governance.StorePolicyEnforcer;
 import org.ferrohsm.core.token.Role;
 import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.crypto.engine.RunningCall;
+import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
@@ -100,9 +104,14 @@ public record ResumeService(ResumeParts parts) {
                         () -> Fault.FUNCTION_FAILED.because(
                                 "the other history is no longer the one that was shown: stop every copy of the store, and try again"));
         boolean takes = choice != OtherHistory.Choice.SET_ASIDE;
+        Map<UUID, TokenAccess> destroyed = new HashMap<>();
         StorePolicyEnforcer.throwAll(parts.store()
                 .write(tx -> other.plan(tx, takes, (plans, rows) -> {
                     requirePossible(other, plans, choice, logins);
+                    for (TokenPlan plan : plans) {
+                        login(plan, logins)
+                                .ifPresent(login -> plan.destroyed().forEach(object -> destroyed.put(object, login)));
+                    }
                     return plans.stream()
                             .filter(TokenPlan::needsVotes)
                             .flatMap(plan -> plan
@@ -112,6 +121,9 @@ public record ResumeService(ResumeParts parts) {
                                     .stream())
                             .toList();
                 })));
+        // Opening an object can write to the store, so it cannot be done in the transaction.
+        Map<UUID, HsmObject> opened = new HashMap<>();
+        destroyed.forEach((object, login) -> opened.computeIfAbsent(object, login::load));
         parts.watch()
                 .settle(
                         other.branch,
@@ -121,7 +133,8 @@ public record ResumeService(ResumeParts parts) {
                         settlement -> parts.store()
                                 .write(tx -> other.plan(tx, takes, (plans, rows) -> {
                                     requirePossible(other, plans, choice, logins);
-                                    plans.forEach(plan -> apply(tx, plan, plan.resumption(requester), rows, logins));
+                                    plans.forEach(plan -> apply(
+                                            tx, plan, plan.resumption(requester), rows, login(plan, logins), opened));
                                     settlement.accept(tx);
                                     return true;
                                 })));
@@ -154,14 +167,15 @@ public record ResumeService(ResumeParts parts) {
             TokenPlan plan,
             Resumption resumption,
             Optional<StoreReader> theirs,
-            List<TokenAccess> logins) {
+            Optional<TokenAccess> login,
+            Map<UUID, HsmObject> opened) {
         if (plan.needsOtherVotes()) {
             theirs.ifPresent(rows -> resumption.requireVotesOf(tx, rows));
         }
         if (plan.needsVotes()) {
             resumption.spend(tx);
         }
-        plan.apply(tx, resumption, theirs, login(plan, logins));
+        plan.apply(tx, resumption, theirs, login, opened);
     }
 
     private static Optional<TokenAccess> login(TokenPlan plan, List<TokenAccess> logins) {

@@ -26,6 +26,7 @@ import org.ferrohsm.core.token.ObjectMerge;
 import org.ferrohsm.core.token.Sides;
 import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.core.token.TokenDescription;
+import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
@@ -162,6 +163,10 @@ final class TokenPlan {
                 .toList();
     }
 
+    List<UUID> destroyed() {
+        return merge.map(all -> all.objects.destroyed()).orElse(List.of());
+    }
+
     boolean needsLogin() {
         return merge.filter(all -> all.objects.needsLogin()).isPresent();
     }
@@ -211,12 +216,18 @@ final class TokenPlan {
         return new Resumption(parts.governance(), token, requester, text, comparison.id());
     }
 
-    void apply(StoreWriter tx, Resumption resumption, Optional<StoreReader> theirs, Optional<TokenAccess> login) {
+    void apply(
+            StoreWriter tx,
+            Resumption resumption,
+            Optional<StoreReader> theirs,
+            Optional<TokenAccess> login,
+            Map<UUID, HsmObject> opened) {
         added.ifPresent(row -> parts.slots().copy(tx, theirs.orElseThrow(), row));
         merge.ifPresent(all -> {
             tx.erasesSecret();
             all.row.ifPresent(tx::updateToken);
-            all.objects.apply(tx, parts.stateRoot(), login, parts.clock().millis());
+            all.objects.apply(
+                    tx, parts.stateRoot(), login, opened, parts.clock().millis());
             all.entries.apply(tx);
             parts.states().changed(tx, token);
         });

@@ -66,6 +66,16 @@ class ResumeVotesTest extends WithSnapshots {
     }
 
     @Test
+    void a_destroyed_pair_goes_to_the_trash_under_a_policy() {
+        govern(QUORUM);
+        lose(() -> node.asUser("key destroy other").succeeded());
+
+        approvedBy("ann", () -> resume("--pin env:PIN")).succeeded();
+        assertEquals(List.of("other"), labels("--state trashed"));
+        assertSettled();
+    }
+
+    @Test
     void a_rewind_to_before_the_first_policy_does_not_drop_it() {
         lose(() -> govern(QUORUM));
         assertRefused("not enough there", resume("--set-aside"));
