@@ -48,32 +48,35 @@ public record Baseline(
         if (other.equals(log)) {
             return Optional.of(Relation.SAME);
         }
-        if (leadsTo(origin, other, origins)) {
+        if (restoreOf(other, origin, origins).isPresent()) {
             return Optional.of(Relation.REPLACED);
         }
         return Optional.ofNullable(origins.get(other))
                 .flatMap(its -> its)
                 .filter(any -> !copies.contains(other))
-                .map(its -> leadsTo(Optional.of(its), log, origins)
+                .map(its -> restoreOf(log, Optional.of(its), origins).isPresent()
                                 || origin.filter(own -> own.millis() >= its.millis())
                                         .isEmpty()
                         ? Relation.REPLACEMENT
                         : Relation.REPLACED);
     }
 
-    private static boolean leadsTo(
-            Optional<RestoredFrom> first, UUID ancestor, Map<UUID, Optional<RestoredFrom>> origins) {
+    /** The restore that has replaced {@code ancestor}, if it is {@code first} or one that has led to it. */
+    private static Optional<RestoredFrom> restoreOf(
+            UUID ancestor, Optional<RestoredFrom> first, Map<UUID, Optional<RestoredFrom>> origins) {
         return Stream.iterate(
                         first,
                         Optional::isPresent,
                         from -> origins.getOrDefault(from.orElseThrow().log(), Optional.empty()))
                 .limit(origins.size() + 1L)
-                .anyMatch(from -> from.orElseThrow().log().equals(ancestor));
+                .flatMap(Optional::stream)
+                .filter(from -> from.log().equals(ancestor))
+                .findFirst();
     }
 
     /** Whether a state of a related log is part of this history. */
-    LogHistory.Presence shares(UUID other, LogPoint point) {
-        long restored = origin.filter(from -> from.log().equals(other))
+    LogHistory.Presence shares(UUID other, LogPoint point, Map<UUID, Optional<RestoredFrom>> origins) {
+        long restored = restoreOf(other, origin, origins)
                 .map(from -> from.point().count())
                 .orElse(0L);
         return other.equals(log)

@@ -204,7 +204,7 @@ public final class HistoryReader {
                         .filter(ChainEnd::isOwn)
                         .anyMatch(passesOther);
         Function<LogPoint, LogHistory.Presence> presence = point -> {
-            LogHistory.Presence shared = baseline.shares(chain.first().log(), point);
+            LogHistory.Presence shared = baseline.shares(chain.first().log(), point, origins);
             return shared == LogHistory.Presence.ARCHIVED && isOfOther ? LogHistory.Presence.NO : shared;
         };
         ChainRecords reader = others.computeIfAbsent(chain.name(), name -> new ChainRecords(keys, seals, scratch));
