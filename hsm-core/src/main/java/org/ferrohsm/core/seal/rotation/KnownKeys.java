@@ -185,7 +185,8 @@ final class KnownKeys implements AutoCloseable {
         return new StoreException(
                 StoreException.Kind.DAMAGED,
                 "the root key of " + location
-                        + " is damaged, or another one has been put in its place: restore the store from a backup",
+                        + " is damaged, or another one has been put in its place: restore the store from a backup."
+                        + " If a failover has lost a rotation of the root key, restart this process instead, and follow docs/runbooks/history.md",
                 cause);
     }
 
