@@ -6,9 +6,11 @@ import static java.util.Objects.requireNonNull;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ferrohsm.core.attribute.Template;
@@ -166,6 +168,7 @@ final class RowMoves {
                 && Stream.concat(present.stream(), forged.stream()).anyMatch(RowMoves::isRecorded)
                 && (world.progress.harm() != ProgressCheck.Harm.CHANGED_ROWS
                         || (verifies(world) && world.truth.errors().isEmpty()));
+        Map<UUID, Key> genuine = isCovered ? withHidden(world) : before.keys();
         world.progress.disturb(ProgressCheck.Harm.CHANGED_ROWS);
         world.site.database.change(present, forged);
         List<Database.Row> tampered = world.site.database.contents();
@@ -180,7 +183,7 @@ final class RowMoves {
             world.forget();
         } else if (hasOtherGovernance(world.token, before)) {
             world.fail(Check.QUORUM, "the token believes a forged policy, approver or client", "");
-        } else if (believesOtherKeys(world, before)) {
+        } else if (believesOtherKeys(world, before, genuine)) {
             world.fail(Check.QUORUM, "the token believes a forged or missing row of a key", "");
         } else if (mustShow && verifies(world) && world.truth.errors().isEmpty()) {
             world.fail(Check.TRUTH, "`audit verify` and `doctor` pass although a row that decides was changed", "");
@@ -229,7 +232,8 @@ final class RowMoves {
             world.say("root tries a " + command + ": " + copied);
             Restores.contents(world, machine, copied, command)
                     .filter(token -> !token.equals(Inventory.EMPTY))
-                    .filter(token -> hasOtherGovernance(token, before) || (!salvages && hasOtherKeys(token, before)))
+                    .filter(token ->
+                            hasOtherGovernance(token, before) || (!salvages && hasOtherKeys(token, before.keys())))
                     .ifPresent(token -> world.fail(
                             Check.QUORUM,
                             "a " + command + " makes a forged row true",
@@ -243,15 +247,21 @@ final class RowMoves {
                 || !before.grants().containsAll(token.grants());
     }
 
-    private static boolean hasOtherKeys(Inventory token, Inventory before) {
+    /** The token's keys, and those whose rows it knows to be missing. Putting such a row back forges nothing. */
+    private static Map<UUID, Key> withHidden(World world) {
+        Map<UUID, Key> keys = new HashMap<>(world.everSeen);
+        keys.values().removeIf(key -> !world.token.keys().containsKey(key.id()) && isGone(world, key));
+        return keys;
+    }
+
+    private static boolean hasOtherKeys(Inventory token, Map<UUID, Key> genuine) {
         return token.keys().values().stream()
-                .anyMatch(key -> !before.keys().containsKey(key.id())
-                        || !key.isLike(requireNonNull(before.keys().get(key.id()))));
+                .anyMatch(key -> !genuine.containsKey(key.id()) || !key.isLike(requireNonNull(genuine.get(key.id()))));
     }
 
     /** The inventory lists rows without the token's checks, so the token itself is asked for a key that seems to be gone. */
-    private static boolean believesOtherKeys(World world, Inventory before) {
-        return hasOtherKeys(world.token, before)
+    private static boolean believesOtherKeys(World world, Inventory before, Map<UUID, Key> genuine) {
+        return hasOtherKeys(world.token, genuine)
                 || before.notIn(world.token).stream().anyMatch(key -> isGone(world, key));
     }
 
