@@ -11,7 +11,7 @@ import org.ferrohsm.core.fault.Fault;
  * @param id stands for what is shown here
  * @param summary what has happened, and where that history is
  * @param theirs the changes that only it has
- * @param ours the changes that only this store has
+ * @param ours the changes that only this store has, if it is known where the two have parted
  * @param obstacles what cannot be taken, and why
  * @param logins the slots whose user PIN is needed to take it
  * @param canBeTaken whether any of it can be taken

@@ -43,7 +43,12 @@ public record ResumeService(ResumeParts parts) {
                                         other.id(),
                                         summary(other),
                                         ChangeList.lines(other.theirs()),
-                                        other.ours(tx).map(ChangeList::lines).orElse(List.of()),
+                                        other.ours(tx)
+                                                .filter(any -> other.branch
+                                                        .orElseThrow()
+                                                        .isComplete())
+                                                .map(ChangeList::lines)
+                                                .orElse(List.of()),
                                         obstacles(other, plans),
                                         plans.stream()
                                                 .filter(TokenPlan::needsLogin)

@@ -119,7 +119,10 @@ final class TokenPlan {
                 row);
         merge = Optional.of(all);
         if (all.book.leavesRules()) {
-            obstacles.add("its policy and approvers, because this store has got others, or new keys, since");
+            obstacles.add("its policy and approvers, because "
+                    + (sides.base().isPresent()
+                            ? "this store has got others, or new keys, since"
+                            : "no chain has the state before the fork, which would show that they are the newer ones"));
         }
         all.book.left().forEach(name -> obstacles.add(ShownText.quoted(name) + ", which both have changed"));
         all.entries.left().forEach(kind -> obstacles.add(wording(kind) + ", which both have changed"));
