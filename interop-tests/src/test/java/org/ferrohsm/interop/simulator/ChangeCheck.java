@@ -126,6 +126,14 @@ final class ChangeCheck {
                                     .isEmpty())) {
                 require(administration, "another history's changes are taken", "another history");
             }
+            for (Key key : after.keys().values()) {
+                Key old = before.keys().getOrDefault(key.id(), key);
+                if (!old.tags().equals(key.tags()) || !old.name().equals(key.name())) {
+                    require(administration, "another history's tags or name are taken", "another history");
+                    world.quorum.protectedKeys.release(key);
+                    world.quorum.protectedKeys.releaseName(key);
+                }
+            }
             spent.forEach(ballot -> ballot.spent++);
         }
 
