@@ -236,8 +236,15 @@ final class ChangeCheck {
                 Key half = after.parts().get(old.id());
                 if (half != null && half.state() != KeyState.TRASHED) {
                     checkAttributes(old, half, false);
+                    if (!half.name().equals(old.name())) {
+                        require(administration, "a protected key's public key is renamed");
+                    }
                 } else if (policy.guards(key, "destroy")) {
-                    require(List.of(), "a protected key's public key is destroyed", namesOf(key));
+                    // The administration may have renamed only one half.
+                    require(
+                            List.of(),
+                            "a protected key's public key is destroyed",
+                            namesOf(key) + "|" + Pattern.quote('"' + old.label() + '"'));
                 }
             }
         }
