@@ -19,7 +19,7 @@ import org.ferrohsm.audit.tlog.Checkpoint;
  */
 public record RecordedFork(long seq, Instant recorded, boolean isRepeated, LogFork fork) {
     /** By so much the other history's clock may be ahead. */
-    private static final Duration SKEW = Duration.ofMinutes(1);
+    public static final Duration SKEW = Duration.ofMinutes(1);
 
     /** Empty for any other record. */
     public static Optional<RecordedFork> of(AuditRecord record) {

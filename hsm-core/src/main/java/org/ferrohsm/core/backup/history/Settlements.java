@@ -12,6 +12,7 @@ import org.ferrohsm.audit.log.LogHistory;
 import org.ferrohsm.audit.log.LogPoint;
 import org.ferrohsm.audit.record.Actor;
 import org.ferrohsm.audit.record.LogFork;
+import org.ferrohsm.audit.record.RecordedFork;
 import org.ferrohsm.core.backup.continuous.SenderParts;
 import org.ferrohsm.core.backup.restore.Baseline;
 import org.ferrohsm.core.backup.restore.Branch;
@@ -25,6 +26,8 @@ record Settlements(
         HistoryRows rows,
         List<PlaceLook> looks,
         Map<LogPoint, Instant> signedAt) {
+    private static final int MOST_POSTDATED = 32;
+
     /** See {@link HistoryWatch#settle}. */
     void byPerson(
             Optional<Divergence.Explained> other,
@@ -40,7 +43,7 @@ record Settlements(
         }
         List<Divergence.Explained> settled = other.stream().toList();
         List<Fork> forks = Stream.concat(
-                        branch.stream().map(open -> fork(open, outcome)),
+                        other.stream().flatMap(open -> withPostdated(fork(open.branch(), outcome), open.traces())),
                         unknown.stream()
                                 .limit(1)
                                 .filter(last -> branch.isEmpty() || last.point().count() > 0)
@@ -50,7 +53,8 @@ record Settlements(
                                         last.point(),
                                         LogFork.Outcome.ASIDE,
                                         "",
-                                        parts.clock().millis())))
+                                        parts.clock().millis()))
+                                .flatMap(fork -> withPostdated(fork, points(List.of(), unknown))))
                 .toList();
         rows.settling(
                 points(settled, unknown),
@@ -74,7 +78,7 @@ record Settlements(
                 .toList();
         Settled before = loaded.settled();
         List<Fork> forks = harmless.stream()
-                .flatMap(each -> recordOf(each, before).stream())
+                .flatMap(each -> recordOf(each, before).stream().flatMap(fork -> withPostdated(fork, each.traces())))
                 .toList();
         if (!forks.isEmpty()
                 || !accounting(before, before.head(), harmless, List.of()).equals(before)
@@ -110,6 +114,25 @@ record Settlements(
                         .map(point -> signedAt.getOrDefault(point, Instant.MIN))
                         .anyMatch(Instant.ofEpochMilli(fork.millis())::isBefore))
                 .map(fork -> fork(branch, fork.outcome()));
+    }
+
+    /** Adds a record for each checkpoint that a wrong clock has dated in the future, since only one that names its root excuses it. */
+    private Stream<Fork> withPostdated(Fork fork, List<LogPoint> traces) {
+        Instant latest = Instant.ofEpochMilli(fork.millis()).plus(RecordedFork.SKEW);
+        Stream<Fork> named = traces.stream()
+                .filter(point -> {
+                    Instant signed = signedAt.getOrDefault(point, Instant.MAX);
+                    return signed.isAfter(latest) && !signed.equals(Instant.MAX) && !point.equals(fork.end());
+                })
+                .limit(MOST_POSTDATED)
+                .map(point -> new Fork(
+                        fork.log(),
+                        Math.min(fork.from(), point.count() - 1),
+                        point,
+                        fork.outcome(),
+                        "",
+                        fork.millis()));
+        return Stream.concat(named, Stream.of(fork));
     }
 
     private Fork fork(Branch branch, LogFork.Outcome outcome) {
