@@ -225,11 +225,14 @@ final class ChangeCheck {
 
         private void checkPublicHalf(Key key) {
             List<Key> halves = publicHalves(before, key);
-            if (!halves.isEmpty()
+            // A half with the label of another copy belongs to that copy.
+            Predicate<Key> isOwn = half -> after.keys().values().stream()
+                    .filter(owner -> owner.label().equals(half.label()))
+                    .allMatch(owner -> owner.id().equals(key.id()));
+            if (halves.stream().anyMatch(isOwn)
                     && publicHalves(after, key).stream()
-                            .anyMatch(half -> !before.parts().containsKey(half.id())
-                                    && after.named(half.label()).stream()
-                                            .allMatch(owner -> owner.id().equals(key.id())))) {
+                            .filter(isOwn)
+                            .anyMatch(half -> !before.parts().containsKey(half.id()))) {
                 require(administration, "a protected key gets a second public key");
             }
             for (Key old : halves) {
