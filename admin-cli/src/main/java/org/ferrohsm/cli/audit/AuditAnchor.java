@@ -43,11 +43,11 @@ public final class AuditAnchor extends Verb {
                 row.put("pending", status.pending());
                 row.put("dropped", status.dropped());
                 if (status.problem().isPresent()) {
+                    complete = false;
                     row.put("away", Instant.ofEpochMilli(status.awaySince()).toString());
                     row.put("problem", status.problem().get());
                     invocation.remark(status.name() + ": " + status.problem().get());
                 }
-                complete &= status.pending() == 0 && status.problem().isEmpty();
                 rows.add(row);
             }
         }

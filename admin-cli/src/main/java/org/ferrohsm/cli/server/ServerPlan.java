@@ -219,9 +219,8 @@ final class ServerPlan {
     private void anchor(Hsm daemon) {
         while (true) {
             List<String> problems = daemon.admin().audit().anchor().stream()
-                    .filter(status -> status.pending() > 0 || status.problem().isPresent())
-                    .map(status -> "The anchor " + status.name() + " lacks a checkpoint: "
-                            + status.problem().orElse("it has not answered yet"))
+                    .flatMap(status -> status.problem().stream()
+                            .map(problem -> "The anchor " + status.name() + " lacks a checkpoint: " + problem))
                     .toList();
             if (problems.isEmpty()) {
                 state.mark(Item.ANCHORED).save();

@@ -239,7 +239,7 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
 
     /**
      * Makes sure that every anchor gets {@code newest}, even one that was configured after it was made, and returns the status of each. An
-     * anchor that does not have it afterwards has a problem.
+     * anchor that does not have it afterwards has a problem. Pending checkpoints alone are none: a busy store may have made more since.
      */
     public List<Status> deliver(SignedNote newest) {
         long size = newest.claimedSize(tree.origin());

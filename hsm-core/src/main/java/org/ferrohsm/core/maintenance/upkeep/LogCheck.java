@@ -95,7 +95,6 @@ final class LogCheck {
         }
         List<Anchoring.Status> anchors =
                 parts.anchoring().deliver(parts.checkpoints().make());
-        // Pending checkpoints alone are no failure: a busy store may have made another one since.
         String problems = anchors.stream()
                 .filter(anchor -> anchor.problem() != null)
                 .map(anchor -> anchor.name() + ": " + anchor.problem())
