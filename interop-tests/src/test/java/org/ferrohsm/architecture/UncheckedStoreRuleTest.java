@@ -61,7 +61,7 @@ class UncheckedStoreRuleTest {
             named: KeyRecovery LostKey LostRows
             # They report on a store or repair it, and so have to work when it is damaged.
             admin.local: LocalInstallation LocalService LocalStore
-            findings: BackupFindings CertificateFindings SpaceFindings
+            findings: BackupFindings CertificateFindings
             service: HealthService
             token: RowCheck
             # They only ask whether something has changed, or which slots there are. What they then use is read with the checks.

@@ -57,13 +57,14 @@ import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.mechanism.family.SelfTests;
+import org.ferrohsm.store.WriteCheck;
 import org.ferrohsm.store.api.TokenStore;
 
 /** Everything of one store: what an interface opens, and closes when it is done. */
 public final class HsmRuntime implements AutoCloseable {
     private final HsmConfig config;
     private final Clock clock;
-    private final TokenStore store;
+    private final LayeredStore store;
     private final EngineParts computing;
     private final ServiceParts parts;
     private final AuditWorker worker;
@@ -192,6 +193,11 @@ public final class HsmRuntime implements AutoCloseable {
     /** The store without the checks that the services make. */
     public UncheckedStore store() {
         return new UncheckedStore(store);
+    }
+
+    /** Tells whether the store accepts writes. */
+    public WriteCheck writeCheck() {
+        return store.writeCheck();
     }
 
     /** The audit log as the store has it. It compares no token with the log. */

@@ -27,6 +27,7 @@ public record FindingList(HsmRuntime runtime, Application application) {
             SealFindings::of,
             TokenFindings::contents,
             SpaceFindings::of,
+            SpaceFindings::writes,
             BackupFindings::of,
             AuditFindings::size,
             AuditFindings::anchors,

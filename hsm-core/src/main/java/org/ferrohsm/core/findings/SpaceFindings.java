@@ -6,29 +6,51 @@ import java.nio.file.Path;
 import org.ferrohsm.core.admin.FindingOperations.Level;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.store.WriteCheck;
 import org.ferrohsm.store.api.StoreException;
-import org.ferrohsm.store.entry.EntryKind;
-import org.ferrohsm.store.entry.StoreEntry;
 
-/** The free space on the volume of a SQLite store. A database server watches its own. */
+/** Whether a store accepts writes, and the free space on the volume of a SQLite store. A database server watches its own. */
 public final class SpaceFindings {
     private static final long MIB = 1 << 20;
     private static final long ENOUGH = 10_240 * MIB;
     private static final long NEARLY_NONE = MIB / 4;
-    private static final int PROBE_BYTES = 16 * 1024;
-    private static final StoreEntry<byte[]> PROBE = EntryKind.SPACE_PROBE.inStore();
 
     private SpaceFindings() {}
 
-    /** Throws DEVICE_ERROR if the volume is so full that nothing can be recorded. */
-    public static void requireRoom(HsmRuntime runtime) {
-        // Unlike a FileStore, this does not read the table of mounts.
-        if (runtime.config()
-                .storeFile()
-                .filter(file -> isFull(runtime, file.toFile().getUsableSpace()))
-                .isPresent()) {
+    /** Throws DEVICE_ERROR if the volume is full, or if the store has refused a write and still does. */
+    public static void requireWritable(HsmRuntime runtime) {
+        if (isFull(runtime)) {
             throw Fault.DEVICE_ERROR.because("the store's disk is full: run `ferrohsm doctor`");
         }
+        try {
+            runtime.writeCheck().testAfterRefusal();
+        } catch (StoreException e) {
+            throw unwritable(e);
+        }
+    }
+
+    /** Fails as a client's call would if the store refuses writes. {@link #of} reports a full volume. */
+    static void writes(Examination examination) {
+        examination.askFirst(() -> {
+            WriteCheck check = examination.runtime().writeCheck();
+            try {
+                if (examination.isThorough()) {
+                    check.test();
+                } else {
+                    check.testAfterRefusal();
+                }
+            } catch (StoreException e) {
+                if (!isFull(examination.runtime())) {
+                    throw unwritable(e);
+                }
+            }
+        });
+    }
+
+    private static HsmException unwritable(StoreException refusal) {
+        return Fault.DEVICE_ERROR.because(
+                "the store refuses writes, so no use of a key can be recorded: " + refusal.getMessage(), refusal);
     }
 
     /** A backup is staged beside the store, so the volume needs room for a second copy. */
@@ -61,17 +83,22 @@ public final class SpaceFindings {
         return free < store + Math.min(ENOUGH, total / 10) ? Level.WARNING : Level.OK;
     }
 
+    private static boolean isFull(HsmRuntime runtime) {
+        // Unlike a FileStore, this does not read the table of mounts.
+        return runtime.config()
+                .storeFile()
+                .filter(file -> isFull(runtime, file.toFile().getUsableSpace()))
+                .isPresent();
+    }
+
     /** Archiving leaves room inside the file, which the volume does not show, so only a write can tell. */
     private static boolean isFull(HsmRuntime runtime, long free) {
         if (free >= NEARLY_NONE) {
             return false;
         }
         try {
-            return runtime.store().raw().write(tx -> {
-                PROBE.put(tx, new byte[PROBE_BYTES]);
-                PROBE.remove(tx);
-                return false;
-            });
+            runtime.writeCheck().test();
+            return false;
         } catch (StoreException e) {
             return e.kind() == StoreException.Kind.FULL;
         }

@@ -25,6 +25,7 @@ final class WriteFaults {
     private int writesLeft = -1;
     private boolean isDead;
     private boolean isWriting;
+    private boolean isReadOnly;
 
     void arm(Kind next, int afterWrites) {
         kind = next;
@@ -36,6 +37,16 @@ final class WriteFaults {
         boolean hasHappened = writesLeft < 0;
         writesLeft = -1;
         return hasHappened;
+    }
+
+    /** Has the store refuse all writes while {@code work} runs, as a database does that has been made read-only. */
+    void whileReadOnly(Runnable work) {
+        isReadOnly = true;
+        try {
+            work.run();
+        } finally {
+            isReadOnly = false;
+        }
     }
 
     /** From now on, nothing that the process does has an effect. */
@@ -87,6 +98,9 @@ final class WriteFaults {
 
             @Override
             public <T> T write(Function<? super StoreWriter, T> work) {
+                if (isReadOnly) {
+                    throw new StoreException(StoreException.Kind.INACCESSIBLE, "simulated: read-only", null);
+                }
                 return isWriting ? raw.write(work) : commit(raw, work);
             }
         };

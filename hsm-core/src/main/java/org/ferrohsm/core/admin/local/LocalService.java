@@ -63,7 +63,7 @@ record LocalService(LocalAdministration hsm) implements OlderOperations.Service 
             // The open file can still be read, but no use can be recorded.
             throw Fault.DEVICE_ERROR.because("the store's file is gone: put it back, and restart the daemon");
         }
-        SpaceFindings.requireRoom(hsm.runtime());
+        SpaceFindings.requireWritable(hsm.runtime());
         hsm.services().logins().endOld();
         EngineChecks.signAndVerify(hsm.runtime().engines(), WebSignature.ES256);
     }

@@ -11,6 +11,7 @@ import org.ferrohsm.core.seal.RootEntry;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootKeys;
 import org.ferrohsm.core.seal.SealKeySource;
+import org.ferrohsm.store.WriteCheck;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreLayer;
 import org.ferrohsm.store.api.StoreReader;
@@ -27,6 +28,7 @@ public final class LayeredStore extends StoreLayer {
     private final KnownKeys known;
     private final SecureRandom random;
     private final LongestHead longest = new LongestHead();
+    private final WriteCheck writes;
     private volatile @Nullable Interceptor interceptor;
 
     // Not static: a thread may be in a transaction of one store and read another.
@@ -42,6 +44,7 @@ public final class LayeredStore extends StoreLayer {
         super(raw);
         this.known = new KnownKeys(keys, raw.location(), seals, nanos);
         this.random = random;
+        this.writes = new WriteCheck(raw);
     }
 
     /** The key from which tokens, governance and the audit log derive theirs. */
@@ -52,6 +55,11 @@ public final class LayeredStore extends StoreLayer {
     /** Knows this store's transactions, so that the audit log can refuse to go back. */
     public LongestHead longestHead() {
         return longest;
+    }
+
+    /** Sees every write of this process. */
+    public WriteCheck writeCheck() {
+        return writes;
     }
 
     /** The root keys in this thread's transaction, or else the newest ones. They are wiped when the store is closed. */
@@ -158,7 +166,7 @@ public final class LayeredStore extends StoreLayer {
         // Each further round takes another complete rotation.
         while (true) {
             RootKeys floor = known.latest();
-            Attempt<T> attempt = longest.writing(() -> raw.write(tx -> attempt(tx, floor, work)));
+            Attempt<T> attempt = longest.writing(() -> writes.write(tx -> attempt(tx, floor, work)));
             if (attempt instanceof Written<T> written) {
                 known.committed(written.keys);
                 return written.result;
