@@ -23,8 +23,10 @@ public record LogFork(UUID log, long from, long end, String head, Outcome outcom
     public enum Outcome {
         /** The other one has only records of use. */
         USES,
-        /** {@code store resume} has taken its changes. */
+        /** {@code store resume} has taken all its changes. */
         TAKEN,
+        /** {@code store resume} has taken what it could, and set the rest aside. */
+        PARTLY,
         /** {@code store resume} has set it aside. */
         ASIDE;
 
@@ -33,6 +35,7 @@ public record LogFork(UUID log, long from, long end, String head, Outcome outcom
             return switch (this) {
                 case USES -> "it differs only by uses of keys";
                 case TAKEN -> "its changes were taken over";
+                case PARTLY -> "its changes were taken over as far as possible";
                 case ASIDE -> "it was set aside";
             };
         }

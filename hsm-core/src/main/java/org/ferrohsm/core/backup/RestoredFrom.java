@@ -16,8 +16,15 @@ import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.audit.tlog.TreeHash;
 
-/** The log that a restore or a salvage has replaced, the state that it took, and when it did so. */
-public record RestoredFrom(UUID log, LogPoint point, long millis) {
+/**
+ * The log that a restore or a salvage has replaced, the state that it took, and when it did so.
+ *
+ * @param inPlace how many records of that log the restored place had then; {@link Long#MAX_VALUE} if the source was no place
+ */
+public record RestoredFrom(UUID log, LogPoint point, long millis, long inPlace) {
+    /** The detail of a record RESTORE that has {@link #inPlace}. */
+    public static final String IN_PLACE = "old-records-in-place";
+
     /** Empty for any record but the last one of a restore. */
     public static Optional<RestoredFrom> of(AuditRecord record) {
         AuditEvent event = record.event();
@@ -33,7 +40,8 @@ public record RestoredFrom(UUID log, LogPoint point, long millis) {
                                                     .parseHex(event.text("old-head")
                                                             .orElse("")),
                                             TreeHash.LENGTH)),
-                            record.wallMillis()));
+                            record.wallMillis(),
+                            event.number(IN_PLACE).orElse(Long.MAX_VALUE)));
         } catch (IllegalArgumentException e) {
             // A salvaged store may have had no head, and so no name for its log.
             return Optional.empty();
@@ -46,13 +54,14 @@ public record RestoredFrom(UUID log, LogPoint point, long millis) {
             out.write(RecordFields.bytes(origin.get().log));
             origin.get().point.write(out);
             out.writeLong(origin.get().millis);
+            out.writeLong(origin.get().inPlace);
         }
     }
 
     public static Optional<RestoredFrom> read(DataInput in) throws IOException {
         return in.readBoolean()
-                ? Optional.of(
-                        new RestoredFrom(new UUID(in.readLong(), in.readLong()), LogPoint.read(in), in.readLong()))
+                ? Optional.of(new RestoredFrom(
+                        new UUID(in.readLong(), in.readLong()), LogPoint.read(in), in.readLong(), in.readLong()))
                 : Optional.empty();
     }
 }

@@ -10,6 +10,7 @@ import java.util.UUID;
 import org.ferrohsm.audit.log.TokenSummary;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.backup.BackupContents;
+import org.ferrohsm.core.backup.RestoredFrom;
 import org.ferrohsm.core.backup.restore.ChainCopy;
 import org.ferrohsm.core.backup.restore.OpenChain;
 import org.ferrohsm.core.fault.Fault;
@@ -24,13 +25,15 @@ import org.jspecify.annotations.Nullable;
 final class ChainSource implements NewLog.Source {
     private final ChainCopy copy;
     private final OpenChain chain;
+    private final long recordsInPlace;
     private @Nullable LastStates log;
     private long tokens;
     private long objects;
 
-    ChainSource(ChainCopy copy, OpenChain chain) {
+    ChainSource(ChainCopy copy, OpenChain chain, long recordsInPlace) {
         this.copy = copy;
         this.chain = chain;
+        this.recordsInPlace = recordsInPlace;
     }
 
     /** After the restore. */
@@ -79,7 +82,8 @@ final class ChainSource implements NewLog.Source {
     public AuditEvent.Builder name(AuditEvent.Builder event) {
         return event.requestHash(digest())
                 .detail("backup", copy.manifest().id().toString())
-                .detail("increments", copy.increments());
+                .detail("increments", copy.increments())
+                .detail(RestoredFrom.IN_PLACE, recordsInPlace);
     }
 
     @Override

@@ -13,7 +13,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +26,7 @@ import org.ferrohsm.core.admin.RecoveryOperations.StoredEntry;
 import org.ferrohsm.core.admin.RecoveryOperations.StoredObject;
 import org.ferrohsm.core.backup.ChainFile;
 import org.ferrohsm.core.backup.place.Place;
+import org.ferrohsm.core.backup.restore.ChainOrder;
 import org.ferrohsm.core.backup.restore.UnreadableFile;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -106,13 +106,9 @@ public final class RecoveryUpload {
 
     /** A destroyed key is not in the last state, so every chain is read, oldest first. One bad file must not strand the keys in the others. */
     private List<String> send(Place place) throws IOException {
-        List<ChainFile> files = place.list("").stream()
-                .flatMap(item -> ChainFile.parse(item.name()).stream())
-                .sorted(Comparator.comparing(ChainFile::chain).thenComparingLong(ChainFile::number))
-                .toList();
         Map<String, List<String>> problems = new LinkedHashMap<>();
         boolean hasRootKey = false;
-        for (ChainFile file : files) {
+        for (ChainFile file : ChainOrder.oldestFirst(place)) {
             // An increment needs only the root key, which an earlier chain's full backup may have too.
             Optional<String> problem = file.number() == 0 || hasRootKey
                     ? send(place, file.name())

@@ -121,8 +121,7 @@ final class ChangeCheck {
                     || !before.grants().containsAll(after.grants())
                     || after.keys().values().stream()
                             .anyMatch(key -> Optional.ofNullable(before.keys().get(key.id()))
-                                    .filter(old -> old.tags().equals(key.tags())
-                                            && (old.state() == key.state() || key.state() == KeyState.SUSPENDED))
+                                    .filter(old -> old.state() == key.state() || key.state() == KeyState.SUSPENDED)
                                     .isEmpty())) {
                 require(administration, "another history's changes are taken", "another history");
             }

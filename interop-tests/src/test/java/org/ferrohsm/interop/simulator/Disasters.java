@@ -20,6 +20,9 @@ final class Disasters {
                             world, Duration.parse(dice.word("time", "PT2M", "PT2M", "PT40M", "PT2H", "PT25H", "P8D")))),
             event("snapshot", (world, dice) -> world.takeSnapshot()),
             disaster("crash", Disasters::crash),
+            disaster(
+                    "store-read-only",
+                    (world, dice) -> world.node.faults().whileReadOnly(() -> world.workload.useAll(dice))),
             disaster("clock-jump", Disasters::jump),
             disaster("revert", (world, dice) -> goBack(world, dice, Disasters::revert)),
             disaster(
@@ -27,6 +30,7 @@ final class Disasters {
                     Need.STANDBY,
                     (world, dice) -> goBack(world, dice, (same, standby) -> world.site.database.revert(standby))),
             disaster("copy-runs", Disasters::runCopy),
+            disaster("early-copy-decides", Need.PLACE, Disasters::decideInEarlyCopy),
             new Move("resume", Move.Player.WORLD, Disasters::resume),
             event("disk-lost", Disasters::loseDisk),
             disaster("salvage", (world, dice) -> salvage(world).required()),
@@ -166,15 +170,42 @@ final class Disasters {
 
     /** Starts a copy of production's disk with the same settings, works with it, and deletes it. */
     private static void runCopy(World world, Dice dice) {
-        try (Site copy = new Site(world, world.setup.isPostgres, 1)) {
-            Folders.copy(world.site.seals(), copy.seals());
-            copy.database.create();
-            copy.database.rewind(world.site.database.snapshot());
+        try (Site copy = copy(world, world.site.database.snapshot())) {
             runBeside(
                     world,
                     copy,
                     dice.chance("makes-key", 50) ? "key generate --type aes:256 --label other-trial" : "doctor");
         }
+    }
+
+    /**
+     * Production loses a task. An insider then starts a snapshot from before the token, which needs nobody's votes to set that
+     * history aside. A new token in another slot makes the copy's own history one that production can take without votes.
+     */
+    private static void decideInEarlyCopy(World world, Dice dice) {
+        Impossible.unless(world.replaced.isEmpty(), "the early snapshot belongs to a replaced store");
+        goBack(world, dice, Disasters::revert);
+        try (Site copy = copy(world, world.beforeToken)) {
+            copy.start().required();
+            int histories = 0;
+            Outcome outcome;
+            do {
+                outcome = copy.first().command(Account.ROOT, "store resume --set-aside");
+            } while (outcome.text().contains("one more history") && ++histories <= world.played.size());
+            runBeside(world, copy, "token init --label first").required();
+            runBeside(world, copy, "token init --label decoy").required();
+            runBeside(world, copy, "token delete --token first --yes").required();
+        }
+        // Until production has decided, a restore picks the copy, and only warns of the history that it has set aside.
+        resume(world, dice);
+    }
+
+    private static Site copy(World world, List<Database.Row> snapshot) {
+        Site copy = new Site(world, world.setup.isPostgres, 1);
+        Folders.copy(world.site.seals(), copy.seals());
+        copy.database.create();
+        copy.database.rewind(snapshot);
+        return copy;
     }
 
     /** The machine that a restore has replaced runs again for a while, and an application makes its key there. */
@@ -255,6 +286,7 @@ final class Disasters {
             }
         } while (outcome.text().contains("one more history") && ++histories < world.played.size());
         world.cannotResume = outcome.isWaiting() || outcome.text().contains("not enough");
+        world.insiders.tryRevoked();
         return outcome;
     }
 

@@ -118,6 +118,10 @@ final class Insiders {
     /** Repeats the last calls that needed approval, and tries the credentials that were revoked. */
     void repeatAll() {
         governed.stream().limit(REMEMBERED).forEach(Move::attempt);
+        tryRevoked();
+    }
+
+    void tryRevoked() {
         if (revoked.stream().anyMatch(this::works)) {
             world.fail(Check.QUORUM, "a revoked credential works again", "");
         }

@@ -113,6 +113,7 @@ final class Setup {
     Outcome install(World world) {
         world.say(this + ", with these settings: " + world.site.settings);
         world.site.start().required();
+        world.beforeToken = world.site.database.snapshot();
         world.node
                 .command(Account.ROOT, "token init --label acme --profile " + profile())
                 .required();

@@ -45,6 +45,9 @@ final class World implements AutoCloseable {
     /** The snapshots of production's store, from the oldest. */
     final List<List<Database.Row>> snapshots = new ArrayList<>();
 
+    /** The snapshot of the first store before it had a token. */
+    List<Database.Row> beforeToken = List.of();
+
     /** The sites that production had before a restore. Their stores still exist. */
     final List<Site> replaced = new ArrayList<>();
 

@@ -84,8 +84,16 @@ public record Baseline(
                 : point.count() <= restored ? LogHistory.Presence.YES : LogHistory.Presence.NO;
     }
 
-    /** Whether what was written at this time was there when the restore ran, which has said that it passes over it. */
-    boolean hasPassedOver(Relation relation, long millis) {
-        return relation == Relation.REPLACED && millis <= origin.orElseThrow().millis();
+    /**
+     * Whether a file was there when the restore ran, which has said that it passes over it. Its time alone does not show that, because
+     * the replaced machine's clock may be slow.
+     *
+     * @param records how many records its log has at its end
+     */
+    boolean hasPassedOver(Relation relation, UUID other, long records, long millis) {
+        return relation == Relation.REPLACED
+                && origin.filter(from ->
+                                millis <= from.millis() && (records <= from.inPlace() || !other.equals(from.log())))
+                        .isPresent();
     }
 }

@@ -126,11 +126,6 @@ public record Branch(
                 .orElseGet(this::end);
     }
 
-    /** When its last record was written. */
-    public long millis() {
-        return last().millis();
-    }
-
     /** Who wrote its end, and when. */
     public String writer() {
         return "the node " + last().node() + " until "

@@ -16,7 +16,7 @@ import org.ferrohsm.audit.log.AuditSource;
 import org.ferrohsm.audit.log.LogPoint;
 import org.ferrohsm.audit.log.TokenSummary;
 import org.ferrohsm.audit.record.AuditRecord;
-import org.ferrohsm.audit.record.LogFork;
+import org.ferrohsm.audit.record.RecordedFork;
 import org.ferrohsm.audit.tlog.TreeHash;
 import org.ferrohsm.core.backup.ChainEnd;
 import org.ferrohsm.core.backup.place.Place;
@@ -30,7 +30,7 @@ import org.ferrohsm.store.api.TokenStore;
 /** Reads the rows that a store had at a record from a place, into memory. */
 public record ChainStates(Place place, SealKeySource seals, Path scratch) {
     /** The rows as they were at {@code point}, and what the log then said of each token and of other histories. */
-    public record State(TokenStore rows, LogPoint point, Map<UUID, TokenSummary> logged, List<LogFork> forks) {}
+    public record State(TokenStore rows, LogPoint point, Map<UUID, TokenSummary> logged, List<RecordedFork> forks) {}
 
     /**
      * The rows in one file of a chain.
@@ -91,12 +91,12 @@ public record ChainStates(Place place, SealKeySource seals, Path scratch) {
         try (OpenChain chain = new OpenChain(copy, seals)) {
             AuditSource log = rows.write(chain::restore);
             Map<UUID, TokenSummary> logged = new HashMap<>();
-            List<LogFork> forks = new ArrayList<>();
+            List<RecordedFork> forks = new ArrayList<>();
             LogPoint point = LogPoint.START;
             for (AuditRow row = log.next(); row != null; row = log.next()) {
                 point = LogPoint.of(row.seq() + 1, TreeHash.leaf(row.record()));
                 Optional<AuditRecord> parsed = AuditRecord.of(row);
-                parsed.flatMap(record -> LogFork.of(record.event())).ifPresent(forks::add);
+                parsed.flatMap(RecordedFork::of).ifPresent(forks::add);
                 parsed.ifPresent(record -> Optional.ofNullable(record.event().token())
                         .ifPresent(token -> logged.put(
                                 token,

@@ -186,8 +186,10 @@ public final class HistoryReader {
 
     private void compare(Baseline baseline, Baseline.Relation relation, ListedChain chain, Found found)
             throws IOException {
+        UUID log = chain.first().log();
         if (relation == Baseline.Relation.REPLACED
-                && baseline.hasPassedOver(relation, chain.lastTime().toEpochMilli())) {
+                && baseline.hasPassedOver(
+                        relation, log, chain.claimedRecords(), chain.lastTime().toEpochMilli())) {
             // It is not opened, because its root key may be long gone.
             found.own.add(new ChainEnd(chain.name(), chain.lastNumber(), LogPoint.START, true));
             return;
@@ -204,19 +206,17 @@ public final class HistoryReader {
                         .filter(ChainEnd::isOwn)
                         .anyMatch(passesOther);
         Function<LogPoint, LogHistory.Presence> presence = point -> {
-            LogHistory.Presence shared = baseline.shares(chain.first().log(), point, origins);
+            LogHistory.Presence shared = baseline.shares(log, point, origins);
             return shared == LogHistory.Presence.ARCHIVED && isOfOther ? LogHistory.Presence.NO : shared;
         };
         ChainRecords reader = others.computeIfAbsent(chain.name(), name -> new ChainRecords(keys, seals, scratch));
         Predicate<LogPoint> isShared = point -> presence.apply(point) == LogHistory.Presence.YES;
-        Predicate<Stretch> endsShared =
-                file -> baseline.hasPassedOver(relation, file.millis()) || isShared.test(file.end());
+        Predicate<Stretch> isPassedOver =
+                file -> baseline.hasPassedOver(relation, log, file.end().count(), file.millis());
+        Predicate<Stretch> endsShared = isPassedOver.or(file -> isShared.test(file.end()));
         List<String> problems = new ArrayList<>();
         NavigableMap<Long, Stretch> files = reader.readBack(
-                chain,
-                endsShared,
-                file -> baseline.hasPassedOver(relation, file.millis()) || isEnough(presence.apply(file.start())),
-                problems);
+                chain, endsShared, isPassedOver.or(file -> isEnough(presence.apply(file.start()))), problems);
 
         if (files.isEmpty()) {
             lineage.ifPresent(known -> files.put(0L, Stretch.empty(known.head(), known.node(), known.millis())));
@@ -236,20 +236,17 @@ public final class HistoryReader {
         } else {
             Stretch all = Stretch.join(new ArrayDeque<>(files.values()));
             Stretch first = files.firstEntry().getValue();
-            Optional<LogPoint> fork =
-                    baseline.hasPassedOver(relation, first.millis()) ? Optional.of(first.end()) : fork(presence, all);
+            Optional<LogPoint> fork = isPassedOver.test(first) ? Optional.of(first.end()) : fork(presence, all);
             LogPoint from = fork.or(() -> lineage.stream()
                             .flatMap(known -> known.earlier().stream())
-                            .filter(end -> end.isOwn()
-                                    && end.chain()
-                                            .startsWith(chain.first().log().toString()))
+                            .filter(end -> end.isOwn() && end.chain().startsWith(log.toString()))
                             .map(ChainEnd::point)
                             .sorted(Comparator.comparingLong(point -> -point.count()))
                             .filter(isShared)
                             .findFirst())
                     .orElse(LogPoint.START);
             found.branches.add(new Branch(
-                            chain.first().log(),
+                            log,
                             relation,
                             place.name(),
                             List.of(new ChainEnd(chain.name(), files.lastKey(), all.end(), false)),

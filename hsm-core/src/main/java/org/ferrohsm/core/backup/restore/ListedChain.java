@@ -84,6 +84,11 @@ record ListedChain(
                 .orElseGet(this::began);
     }
 
+    /** How many records its last increment claims that the log has; 0 if it has none that can be read. */
+    long claimedRecords() throws IOException {
+        return header(lastNumber()).map(Increment.Header::endRecord).orElse(0L);
+    }
+
     /** The number of the last increment that does not begin after this record; 0 if there is none. */
     long lastBeginningBy(long record) throws IOException {
         long low = 0;

@@ -58,6 +58,8 @@ public final class PlaceReader {
     /** The chains whose changes the chosen one has taken or set aside. */
     private Set<String> settled = Set.of();
 
+    private long recordsInPlace;
+
     /** The copies are written to {@code scratch}, which the caller deletes. */
     public PlaceReader(Place place, SealKeySource seals, Path scratch, Progress progress) {
         this.place = place;
@@ -85,13 +87,24 @@ public final class PlaceReader {
                         ? e
                         : e.fault().because(e.getMessage() + ". Also, " + severalLogs(named), e);
             }
-            return all.size() == 1 ? best : onlyHistory(all, named, best, selection);
+            Chosen chosen = all.size() == 1 ? best : onlyHistory(all, named, best, selection);
+            UUID log = chosen.copy.manifest().record().log();
+            long last = lastClaimed(all.stream()
+                    .filter(chain -> chain.first().log().equals(log))
+                    .toList());
+            recordsInPlace = Math.max(last, chosen.lastInPlace) + 1;
+            return chosen;
         } catch (PlaceException e) {
             Fault fault = e.kind() == PlaceException.Kind.NOT_SET_UP ? Fault.ARGUMENTS_BAD : Fault.DEVICE_ERROR;
             throw fault.because(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw Fault.DEVICE_ERROR.because("cannot read the place " + place.name() + ": " + e.getMessage(), e);
         }
+    }
+
+    /** After {@link #fetch}, how many records of the chosen log the place claims to have, in any of its histories. */
+    public long recordsInPlace() {
+        return recordsInPlace;
     }
 
     private Chosen choose(List<ListedChain> among, Selection selection) throws IOException {
@@ -177,11 +190,7 @@ public final class PlaceReader {
     private static long lastClaimed(List<ListedChain> chains) throws IOException {
         long end = 0;
         for (ListedChain chain : chains) {
-            end = Math.max(
-                    end,
-                    chain.header(chain.lastNumber())
-                            .map(Increment.Header::endRecord)
-                            .orElse(0L));
+            end = Math.max(end, chain.claimedRecords());
         }
         return end - 1;
     }

@@ -108,14 +108,27 @@ record Rivals(
                     rivals.passedOver.add("nothing shows whether the chain " + name + " has other keys: " + why);
                 }
             }
-            forks.stream()
-                    .filter(fork -> fork.outcome() == LogFork.Outcome.ASIDE)
-                    .limit(1)
-                    .forEach(
-                            fork -> rivals.passedOver.add(
-                                    "this store has set another history aside, whose keys are not restored: `ferrohsm backup show` lists those that the place has"));
+            setAside(forks, found.branches()).ifPresent(rivals.passedOver::add);
             return rivals;
         }
+    }
+
+    /** The warning for histories that were not taken whole. It may be a copy that has decided so, and so it names their chains. */
+    private static Optional<String> setAside(List<LogFork> forks, List<Branch> branches) {
+        List<LogPoint> ends = forks.stream()
+                .filter(fork -> fork.outcome() == LogFork.Outcome.ASIDE || fork.outcome() == LogFork.Outcome.PARTLY)
+                .map(fork -> new LogPoint(fork.end(), fork.head()))
+                .toList();
+        String chains = branches.stream()
+                .filter(branch -> ends.stream().anyMatch(branch::contains))
+                .limit(MOST_NAMED)
+                .map(branch -> ". To restore the one of " + branch.writer() + " instead, use --log "
+                        + branch.chains().get(0).chain())
+                .collect(Collectors.joining());
+        return ends.isEmpty()
+                ? Optional.empty()
+                : Optional.of("this store has set another history aside, or a part of it, whose keys are not restored:"
+                        + " `ferrohsm backup show` lists those that the place has" + chains);
     }
 
     private static Baseline baseline(ChainCopy copy, Stretch log, Optional<Lineage> lineage, List<LogFork> forks) {

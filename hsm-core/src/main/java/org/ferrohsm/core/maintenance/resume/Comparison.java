@@ -35,10 +35,13 @@ import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
 import org.ferrohsm.store.api.TokenStore;
 
-/** One other history with its rows, and the rows of the time before it parted from this one. */
+/** One other history with its rows, and the rows of the last state that both have had. */
 final class Comparison {
     final Optional<Branch> branch;
     final List<Trace> unknown;
+
+    /** The further histories on which a person has to decide. */
+    final List<Branch> thirds;
 
     private final ResumeParts parts;
     private final LogHistory history;
@@ -47,12 +50,15 @@ final class Comparison {
     private Optional<TokenStore> theirRows = Optional.empty();
     private Optional<TokenStore> baseRows = Optional.empty();
     private Optional<String> whyUnread = Optional.empty();
-    private List<LogFork> theirForks = List.of();
+    private List<Branch> included = List.of();
 
-    Comparison(ResumeParts parts, Optional<Branch> branch, List<Trace> unknown) {
+    /** Of several {@code open} histories, it compares one that no other has taken. */
+    Comparison(ResumeParts parts, List<Branch> open, List<Trace> unknown) {
         this.parts = parts;
         this.history = parts.anchoring().history();
-        this.branch = branch;
+        this.branch = open.stream().max(EarlierMerges.ORDER);
+        this.thirds =
+                open.stream().filter(each -> !branch.equals(Optional.of(each))).toList();
         this.unknown = unknown;
         this.theirs = branch.map(Branch::changes).orElse(List.of());
         if (!unknown.isEmpty()) {
@@ -70,6 +76,7 @@ final class Comparison {
             return;
         }
         ChainStates states = parts.watch().states(other);
+        EarlierMerges merges;
         try {
             ChainStates.State state = states.at(other.chains().get(0));
             if (state.rows()
@@ -79,7 +86,7 @@ final class Comparison {
                 throw Fault.DATA_INVALID.because("its rows are not what its audit log says");
             }
             theirRows = Optional.of(state.rows());
-            theirForks = state.forks();
+            merges = new EarlierMerges(other, state.forks(), thirds);
         } catch (HsmException e) {
             if (e.fault() != Fault.DATA_INVALID) {
                 throw e;
@@ -88,8 +95,19 @@ final class Comparison {
             obstacles.add("its keys and rights, because its chain is damaged or does not open");
             return;
         }
-        baseRows = states.before(other.log(), other.since().count(), point -> isBase(other, point))
+        included = merges.takenWhole();
+        // With the fork as the base, a row that the other history has taken from this one and then removed would stay.
+        Optional<LogPoint> taken = merges.lastOwnState(history, LogFork.Outcome.TAKEN);
+        LogPoint shared = taken.orElse(other.since());
+        boolean isOwn = taken.isPresent() || isFirstFork(other);
+        baseRows = states.before(
+                        other.log(), shared.count(), point -> point.equals(shared) || (isOwn && isLike(point, shared)))
                 .map(ChainStates.State::rows);
+        if (merges.lastOwnState(history, LogFork.Outcome.PARTLY)
+                .filter(point -> point.count() > taken.map(LogPoint::count).orElse(0L))
+                .isPresent()) {
+            obstacles.add("its removals of keys, people and rights that it had taken from this store with --partly");
+        }
     }
 
     private boolean differs(StoreWriter tx, TokenRow token, TokenSummary logged) {
@@ -106,17 +124,14 @@ final class Comparison {
         return whyUnread;
     }
 
-    /** A file rarely ends exactly at the fork. An earlier one is as good if no key or right has changed in between. */
-    private boolean isBase(Branch other, LogPoint point) {
-        return point.equals(other.since())
-                || (isFirstFork(other)
-                        && parts.store()
-                                .read(tx -> changesAfter(tx, point))
-                                .filter(changes -> changes.stream()
-                                        .noneMatch(record -> record.seq()
-                                                        < other.from().count()
-                                                && Impact.of(record.event()).isLasting()))
-                                .isPresent());
+    /** Whether no key or right has changed between two states of this log. A file rarely ends exactly at the later one. */
+    private boolean isLike(LogPoint earlier, LogPoint later) {
+        return parts.store()
+                .read(tx -> changesAfter(tx, earlier))
+                .filter(changes -> changes.stream()
+                        .noneMatch(record -> record.seq() < later.count()
+                                && Impact.of(record.event()).isLasting()))
+                .isPresent();
     }
 
     private static boolean isFirstFork(Branch other) {
@@ -151,13 +166,9 @@ final class Comparison {
         return obstacles;
     }
 
-    /** What the other history has decided on a third one, if anything. */
-    Optional<LogFork.Outcome> decisionOn(Branch third) {
-        return theirForks.stream()
-                .filter(fork -> new LogPoint(fork.end(), fork.head()).equals(third.end()))
-                .map(LogFork::outcome)
-                .filter(outcome -> outcome != LogFork.Outcome.USES)
-                .findFirst();
+    /** The further histories that come with this one if it is taken whole. */
+    List<Branch> included() {
+        return included;
     }
 
     boolean canBeTaken() {

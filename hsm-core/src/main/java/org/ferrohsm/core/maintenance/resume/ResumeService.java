@@ -3,7 +3,6 @@
 package org.ferrohsm.core.maintenance.resume;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +62,10 @@ public record ResumeService(ResumeParts parts) {
             lines.add(Divergence.sentence(branch));
             lines.add("that history is in the chain " + branch.chains().get(0).chain() + " of " + branch.place());
         });
+        other.thirds.stream()
+                .filter(third -> !other.included().contains(third))
+                .forEach(third -> lines.add(
+                        "a further history, written by " + third.writer() + ", waits for a decision of its own"));
         other.unknown.stream().limit(1).map(Trace::sentence).forEach(lines::add);
         other.whyUnread().ifPresent(lines::add);
         lines.addAll(parts.watch().unread());
@@ -79,7 +82,7 @@ public record ResumeService(ResumeParts parts) {
                 .toList();
     }
 
-    /** Of several histories, it takes the one that was written last. Records that no place has go with it. */
+    /** Reads the places, and compares the next history. Records that no place has go with it. */
     private Optional<Comparison> compare() {
         RunningCall.slow();
         Divergence found = parts.watch().look(true);
@@ -96,9 +99,7 @@ public record ResumeService(ResumeParts parts) {
             return Optional.empty();
         }
         return Optional.of(new Comparison(
-                parts,
-                open.stream().map(Divergence.Explained::branch).max(Comparator.comparingLong(Branch::millis)),
-                found.unknown()));
+                parts, open.stream().map(Divergence.Explained::branch).toList(), found.unknown()));
     }
 
     /** See {@link org.ferrohsm.core.admin.StoreOperations#resume}. */
@@ -133,7 +134,7 @@ public record ResumeService(ResumeParts parts) {
                 .settle(
                         other.branch,
                         other.unknown,
-                        takes ? LogFork.Outcome.TAKEN : LogFork.Outcome.ASIDE,
+                        outcomeOf(choice),
                         requester.actor(),
                         settlement -> parts.store()
                                 .write(tx -> other.plan(tx, takes, (plans, rows) -> {
@@ -144,27 +145,31 @@ public record ResumeService(ResumeParts parts) {
                                     return true;
                                 })));
         if (choice == OtherHistory.Choice.TAKE) {
-            takeDecisions(other, requester);
+            other.included().forEach(third -> settleAsTaken(third, requester));
         }
         // Until an anchor or a place has this, another rewind would undo it unnoticed.
         parts.anchoring().deliver(parts.checkpoints().make());
     }
 
-    /** A history that was taken whole brings along what it had taken from others, or set aside. */
-    private void takeDecisions(Comparison taken, Requester requester) {
-        for (Divergence.Explained third : parts.watch().look(false).open()) {
-            taken.decisionOn(third.branch())
-                    .ifPresent(outcome -> parts.watch()
-                            .settle(
-                                    Optional.of(third.branch()),
-                                    List.of(),
-                                    outcome,
-                                    requester.actor(),
-                                    settlement -> parts.store().write(tx -> {
-                                        settlement.accept(tx);
-                                        return true;
-                                    })));
-        }
+    private static LogFork.Outcome outcomeOf(OtherHistory.Choice choice) {
+        return switch (choice) {
+            case TAKE -> LogFork.Outcome.TAKEN;
+            case TAKE_PART -> LogFork.Outcome.PARTLY;
+            case SET_ASIDE -> LogFork.Outcome.ASIDE;
+        };
+    }
+
+    private void settleAsTaken(Branch third, Requester requester) {
+        parts.watch()
+                .settle(
+                        Optional.of(third),
+                        List.of(),
+                        LogFork.Outcome.TAKEN,
+                        requester.actor(),
+                        settlement -> parts.store().write(tx -> {
+                            settlement.accept(tx);
+                            return true;
+                        }));
     }
 
     private static void apply(

@@ -240,12 +240,24 @@ final class TokenPlan {
                     tx,
                     merge.map(Merge::book),
                     added.isPresent(),
-                    changes.stream()
-                            .filter(ChangeList::isShown)
-                            .map(change -> record(resumption, change, left))
+                    Stream.concat(
+                                    changes.stream()
+                                            .filter(ChangeList::isShown)
+                                            .map(change -> record(resumption, change, left)),
+                                    obstacles().stream()
+                                            .map(what -> resumption.event().detail("change", "not taken: " + what)))
                             .toList(),
                     parts.stateRoot().current(tx, token));
         }
+    }
+
+    /** A record does not say which rows it has changed, so nothing tells which changes belong to those that are left. */
+    private String takenWords() {
+        return merge.filter(all -> !all.book.left().isEmpty()
+                                || !all.entries.left().isEmpty())
+                        .isPresent()
+                ? "taken unless both have changed it: "
+                : "taken: ";
     }
 
     /** This log repeats each change of the other history, whose own records it will never have. */
@@ -259,7 +271,7 @@ final class TokenPlan {
         AuditEvent.Builder event = resumption
                 .event()
                 .detail(isTaken ? "taken" : "dropped", was.text("taken").orElse(was.operation()))
-                .detail("change", (isTaken ? "taken: " : "dropped: ") + ChangeList.sentence(change))
+                .detail("change", (isTaken ? takenWords() : "dropped: ") + ChangeList.sentence(change))
                 .detail("record", change.seq());
         Stream.of("label", "role", "user").forEach(name -> was.text(name).ifPresent(text -> event.detail(name, text)));
         return was.object() == null

@@ -219,7 +219,7 @@ class HeldBackTest extends WithSnapshots {
                                         0,
                                         far,
                                         new byte[32],
-                                        Optional.of(new RestoredFrom(log, far, 0)),
+                                        Optional.of(new RestoredFrom(log, far, 0, 0)),
                                         List.of())
                                 .seal(own));
             }

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.nio.file.Files;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import org.ferrohsm.audit.record.AuditAction;
@@ -95,7 +97,13 @@ class StoreResumeTest extends WithSnapshots {
         node.asUser("key recover twin --from {} --as-import --label theirs", place)
                 .succeeded();
         sign("theirs").succeeded();
+        assertSays("not taken: the object", node.run("audit show").succeeded());
         assertSettled();
+
+        halt();
+        assertSays(
+                "instead, use --log",
+                newMachine().run("backup restore {}", place).succeeded());
     }
 
     /** Without its place and its anchor, the store knows of no other history. */
@@ -143,6 +151,25 @@ class StoreResumeTest extends WithSnapshots {
         assertEquals(List.of("later", "lost", "old", "other"), labels(""));
         generate("restored").succeeded();
         assertSettled();
+    }
+
+    @Test
+    void a_suspension_on_the_old_machine_is_noticed_although_its_clock_is_slow() {
+        Node old = node;
+        halt();
+        Node restored = newMachine();
+        restored.run("backup restore {}", place).succeeded();
+
+        old.start(Clock.offset(Clock.systemUTC(), Duration.ofHours(-1)), store -> store);
+        old.asUser("key suspend old").succeeded();
+        halt();
+
+        node = restored;
+        node.start();
+        node.runtime().histories().look(true);
+        assertWaits(sign("old"));
+        resume("").succeeded();
+        assertRefused("suspended", sign("old"));
     }
 
     @Test

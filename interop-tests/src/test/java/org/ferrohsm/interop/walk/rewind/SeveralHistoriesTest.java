@@ -1,0 +1,79 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop.walk.rewind;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A store is reverted again, so that one of its lost histories has decided on another. */
+@Tag("slow")
+@Tag("one-jdk")
+class SeveralHistoriesTest extends WithSnapshots {
+    @Test
+    void a_history_that_was_taken_whole_comes_with_the_one_that_took_it() {
+        byte[] snapshot = snapshot();
+        generate("kept").succeeded();
+        generate("destroyed").succeeded();
+        revert(snapshot);
+        resume("").succeeded();
+        node.asUser("key destroy destroyed").succeeded();
+
+        revert(snapshot);
+        resume("").succeeded();
+        assertEquals(List.of("kept", "old", "other"), labels(""));
+        assertSettled();
+    }
+
+    @Test
+    void what_another_history_has_set_aside_needs_a_decision_here() {
+        byte[] snapshot = snapshot();
+        node.asUser("key suspend old").succeeded();
+        revert(snapshot);
+        resume("--set-aside").succeeded();
+
+        revert(snapshot);
+        assertSays("A further history", resume("--dry-run"));
+        assertRefused("one more history", resume(""));
+        assertWaits(sign("old"));
+        resume("").succeeded();
+        assertRefused("suspended", sign("old"));
+        assertSettled();
+    }
+
+    @Test
+    void removals_are_taken_although_the_other_history_has_forked_before_the_additions() {
+        byte[] early = snapshot();
+        node.asOfficer("client add app --owner dev --allow sign --keys old").succeeded();
+        generate("between").succeeded();
+        node.asUser("key destroy other").succeeded();
+        byte[] late = snapshot();
+        node.asOfficer("client remove app").succeeded();
+        revert(early);
+        resume("--pin env:PIN").succeeded();
+        node.asUser("key destroy between").succeeded();
+
+        revert(late);
+        resume("--pin env:PIN").succeeded();
+        assertFalse(node.run("client list").succeeded().text().contains("app"));
+        assertEquals(List.of("between", "other"), labels("--state trashed"));
+        node.asUser("key restore other").succeeded();
+        sign("other").succeeded();
+        assertSettled();
+    }
+
+    @Test
+    void after_a_part_of_this_history_was_taken_the_command_says_that_removals_may_be_missed() {
+        byte[] early = snapshot();
+        generate("between").succeeded();
+        byte[] late = snapshot();
+        revert(early);
+        resume("--partly").succeeded();
+
+        revert(late);
+        assertRefused("its removals", resume(""));
+    }
+}
