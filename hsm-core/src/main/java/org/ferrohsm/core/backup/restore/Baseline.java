@@ -74,14 +74,17 @@ public record Baseline(
                 .findFirst();
     }
 
-    /** Whether a state of a related log is part of this history. */
+    /** Whether a state of a related log is part of this history. Of a replaced log, the store knows only the state that was restored. */
     LogHistory.Presence shares(UUID other, LogPoint point, Map<UUID, Optional<RestoredFrom>> origins) {
-        long restored = restoreOf(other, origin, origins)
-                .map(from -> from.point().count())
-                .orElse(0L);
-        return other.equals(log)
-                ? has.apply(point)
-                : point.count() <= restored ? LogHistory.Presence.YES : LogHistory.Presence.NO;
+        if (other.equals(log)) {
+            return has.apply(point);
+        }
+        LogPoint restored =
+                restoreOf(other, origin, origins).map(RestoredFrom::point).orElse(LogPoint.START);
+        if (point.count() == 0 || point.equals(restored)) {
+            return LogHistory.Presence.YES;
+        }
+        return point.count() < restored.count() ? LogHistory.Presence.ARCHIVED : LogHistory.Presence.NO;
     }
 
     /**

@@ -207,7 +207,9 @@ public final class HistoryReader {
                         .anyMatch(passesOther);
         Function<LogPoint, LogHistory.Presence> presence = point -> {
             LogHistory.Presence shared = baseline.shares(log, point, origins);
-            return shared == LogHistory.Presence.ARCHIVED && isOfOther ? LogHistory.Presence.NO : shared;
+            return shared == LogHistory.Presence.ARCHIVED && isOfOther && relation == Baseline.Relation.SAME
+                    ? LogHistory.Presence.NO
+                    : shared;
         };
         ChainRecords reader = others.computeIfAbsent(chain.name(), name -> new ChainRecords(keys, seals, scratch));
         Predicate<LogPoint> isShared = point -> presence.apply(point) == LogHistory.Presence.YES;
@@ -231,7 +233,11 @@ public final class HistoryReader {
                     .ifPresent(end -> found.own.add(new ChainEnd(chain.name(), files.lastKey(), end.end(), true)));
         } else if (presence.apply(last.end()) == LogHistory.Presence.ARCHIVED) {
             if (!baseline.settled().contains(last.end())) {
-                found.doubts.put(chain.name(), "it ends among records that have been archived");
+                found.doubts.put(
+                        chain.name(),
+                        relation == Baseline.Relation.SAME
+                                ? "it ends among records that have been archived"
+                                : "it is dated after the restore, but ends before the restored record");
             }
         } else {
             Stretch all = Stretch.join(new ArrayDeque<>(files.values()));

@@ -5,6 +5,7 @@ package org.ferrohsm.interop.walk.rewind;
 import static org.ferrohsm.interop.walk.Node.unchecked;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.time.Clock;
@@ -13,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.core.backup.continuous.ContinuousBackups;
 import org.ferrohsm.interop.walk.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -170,6 +172,28 @@ class StoreResumeTest extends WithSnapshots {
         assertWaits(sign("old"));
         resume("").succeeded();
         assertRefused("suspended", sign("old"));
+    }
+
+    @Test
+    void an_older_snapshot_of_the_replaced_machine_is_not_taken_for_a_part_of_the_restored_log() {
+        Node old = node;
+        byte[] snapshot = snapshot();
+        node.runtime()
+                .auditLog()
+                .append(Collections.nCopies(
+                        200, AuditEvent.of(AuditAction.SELF_TEST).build()));
+        moveToRestoredStore();
+        Node restored = node;
+
+        node = old;
+        old.write("store.db", snapshot);
+        generateTwinUnseen();
+        old.start();
+        ContinuousBackups backups = old.runtime().continuousBackups();
+        assertTrue(backups.await(backups.position(), Duration.ofMinutes(2)), backups::whyUnsaved);
+
+        restored.runtime().histories().look(true);
+        assertSays("ends before the restored record", restored.run("doctor"));
     }
 
     @Test
