@@ -35,7 +35,7 @@ class Fork:
 
 def of(fields: dict[int, Any]) -> Fork | None:
     detail = fields.get(19, {})
-    if fields[10] != "LOG_FORK" or fields[17] != "ok" or detail.get("outcome") not in ("uses", "taken", "aside"):
+    if fields[10] != "LOG_FORK" or fields[17] != "ok" or detail.get("outcome") not in ("uses", "taken", "partly", "aside"):
         return None
     numbers = {name: value for name, value in detail.items() if isinstance(value, int)}
     return Fork(

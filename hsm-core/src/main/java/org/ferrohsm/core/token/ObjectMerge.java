@@ -90,10 +90,14 @@ public final class ObjectMerge {
         return hasOwnAdditions;
     }
 
-    /** Whether the other history has destroyed a key, which only a user can move to the trash instead. */
+    /** Whether the other history may have destroyed a key, which only a user can move to the trash instead. */
     public boolean needsLogin() {
         return destroyed().stream()
-                .anyMatch(id -> EntryKind.DESTROYED_KEY.in(token, id).exists(sides.theirs()));
+                .anyMatch(id -> EntryKind.DESTROYED_KEY.in(token, id).exists(sides.theirs())
+                        || sides.ours()
+                                .object(token, id)
+                                .filter(ObjectRow::isPrivate)
+                                .isPresent());
     }
 
     /** The objects that the other history has destroyed, and this one has. */

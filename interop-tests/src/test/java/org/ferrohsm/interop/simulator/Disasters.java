@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -31,6 +32,7 @@ final class Disasters {
                     (world, dice) -> goBack(world, dice, (same, standby) -> world.site.database.revert(standby))),
             disaster("copy-runs", Disasters::runCopy),
             disaster("early-copy-decides", Need.PLACE, Disasters::decideInEarlyCopy),
+            disaster("copy-resumes", Need.PLACE, Disasters::resumeEachOther),
             new Move("resume", Move.Player.WORLD, Disasters::resume),
             event("disk-lost", Disasters::loseDisk),
             disaster("salvage", (world, dice) -> salvage(world).required()),
@@ -198,6 +200,21 @@ final class Disasters {
         }
         // Until production has decided, a restore picks the copy, and only warns of the history that it has set aside.
         resume(world, dice);
+    }
+
+    /** Production makes a key, a running copy decides on that, and production decides on the copy. All that happens twice. */
+    private static void resumeEachOther(World world, Dice dice) {
+        try (Site copy = copy(world, world.site.database.snapshot())) {
+            copy.start().required();
+            for (String round : List.of("first", "second")) {
+                world.honest.once(
+                        Account.APPLICATION,
+                        "key generate --type hmac:256 --label other-" + round + world.played.size());
+                world.awaitSenders();
+                runBeside(world, copy, "store resume --" + dice.word(round, "yes", "partly", "set-aside"));
+                resume(world, dice.with(Map.of("sets-aside", dice.word(round + "-dropped", "yes", "no"))));
+            }
+        }
     }
 
     private static Site copy(World world, List<Database.Row> snapshot) {

@@ -29,8 +29,13 @@ import org.ferrohsm.store.api.TokenStore;
 
 /** Reads the rows that a store had at a record from a place, into memory. */
 public record ChainStates(Place place, SealKeySource seals, Path scratch) {
-    /** The rows as they were at {@code point}, and what the log then said of each token and of other histories. */
-    public record State(TokenStore rows, LogPoint point, Map<UUID, TokenSummary> logged, List<RecordedFork> forks) {}
+    /**
+     * The rows as they were at {@code point}, and what the log then said of each token and of other histories.
+     *
+     * @param first the number of the log's first record that had not been pruned
+     */
+    public record State(
+            TokenStore rows, LogPoint point, Map<UUID, TokenSummary> logged, long first, List<RecordedFork> forks) {}
 
     /**
      * The rows in one file of a chain.
@@ -93,7 +98,9 @@ public record ChainStates(Place place, SealKeySource seals, Path scratch) {
             Map<UUID, TokenSummary> logged = new HashMap<>();
             List<RecordedFork> forks = new ArrayList<>();
             LogPoint point = LogPoint.START;
+            long first = Long.MAX_VALUE;
             for (AuditRow row = log.next(); row != null; row = log.next()) {
+                first = Math.min(first, row.seq());
                 point = LogPoint.of(row.seq() + 1, TreeHash.leaf(row.record()));
                 Optional<AuditRecord> parsed = AuditRecord.of(row);
                 parsed.flatMap(RecordedFork::of).ifPresent(forks::add);
@@ -102,7 +109,7 @@ public record ChainStates(Place place, SealKeySource seals, Path scratch) {
                                 token,
                                 logged.getOrDefault(token, TokenSummary.NONE).after(record))));
             }
-            return new State(rows, point, logged, forks);
+            return new State(rows, point, logged, first, forks);
         }
     }
 }

@@ -21,7 +21,6 @@ import org.ferrohsm.audit.log.TokenSummary;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.audit.record.Impact;
-import org.ferrohsm.audit.record.LogFork;
 import org.ferrohsm.core.backup.history.Trace;
 import org.ferrohsm.core.backup.restore.Baseline;
 import org.ferrohsm.core.backup.restore.Branch;
@@ -86,7 +85,7 @@ final class Comparison {
                 throw Fault.DATA_INVALID.because("its rows are not what its audit log says");
             }
             theirRows = Optional.of(state.rows());
-            merges = new EarlierMerges(other, state.forks(), thirds);
+            merges = new EarlierMerges(other, state, thirds);
         } catch (HsmException e) {
             if (e.fault() != Fault.DATA_INVALID) {
                 throw e;
@@ -97,16 +96,15 @@ final class Comparison {
         }
         included = merges.takenWhole();
         // With the fork as the base, a row that the other history has taken from this one and then removed would stay.
-        Optional<LogPoint> taken = merges.lastOwnState(history, LogFork.Outcome.TAKEN);
+        Optional<LogPoint> later = merges.lastOwnState(history);
+        Optional<LogPoint> taken = later.filter(any -> merges.hasDroppedNothing());
         LogPoint shared = taken.orElse(other.since());
         boolean isOwn = taken.isPresent() || isFirstFork(other);
         baseRows = states.before(
                         other.log(), shared.count(), point -> point.equals(shared) || (isOwn && isLike(point, shared)))
                 .map(ChainStates.State::rows);
-        if (merges.lastOwnState(history, LogFork.Outcome.PARTLY)
-                .filter(point -> point.count() > taken.map(LogPoint::count).orElse(0L))
-                .isPresent()) {
-            obstacles.add("its removals of keys, people and rights that it had taken from this store with --partly");
+        if (later.isPresent() && taken.isEmpty()) {
+            obstacles.add("its removals of any keys, people and rights that it had taken from this store");
         }
     }
 

@@ -14,14 +14,15 @@ import org.ferrohsm.audit.record.LogFork;
 import org.ferrohsm.audit.record.RecordedFork;
 import org.ferrohsm.core.backup.restore.Baseline;
 import org.ferrohsm.core.backup.restore.Branch;
+import org.ferrohsm.core.backup.restore.ChainStates;
 
 /**
  * What another history has itself taken with {@code store resume}, from this store's history or from a third one.
  *
- * @param forks the records LOG_FORK in the log of {@code branch}
+ * @param state the end of {@code branch}
  * @param thirds the further histories on which this store has to decide
  */
-record EarlierMerges(Branch branch, List<RecordedFork> forks, List<Branch> thirds) {
+record EarlierMerges(Branch branch, ChainStates.State state, List<Branch> thirds) {
     /**
      * Puts a history after those that it has taken: it has repeated all their records RESUME, and added its own. No clock counts, and
      * the order stays the same while a copy goes on using keys.
@@ -31,9 +32,19 @@ record EarlierMerges(Branch branch, List<RecordedFork> forks, List<Branch> third
                     .count())
             .thenComparing(each -> each.lastChange().hash());
 
-    /** The last state of this store that the other history has taken with this outcome, if that is later than their fork. */
-    Optional<LogPoint> lastOwnState(LogHistory own, LogFork.Outcome outcome) {
-        return ends(branch.log(), outcome)
+    /**
+     * Whether the other history's log shows that it has set nothing aside since the fork, and this store has decided on no part of it.
+     * Otherwise a key that it has dropped would look like one that it has destroyed, and nobody here has voted for that.
+     */
+    boolean hasDroppedNothing() {
+        return branch.since().equals(branch.from())
+                && state.first() <= branch.from().count()
+                && decisions().allMatch(fork -> fork.outcome() == LogFork.Outcome.TAKEN);
+    }
+
+    /** The last state of this store that the other history has taken changes from, if that is later than their fork. */
+    Optional<LogPoint> lastOwnState(LogHistory own) {
+        return takenEnds(branch.log())
                 .filter(any -> branch.relation() == Baseline.Relation.SAME)
                 .flatMap(end -> own.has(end) == LogHistory.Presence.YES
                         ? Stream.of(end)
@@ -42,14 +53,11 @@ record EarlierMerges(Branch branch, List<RecordedFork> forks, List<Branch> third
                 .max(Comparator.comparingLong(LogPoint::count));
     }
 
-    /**
-     * The third histories of which the other has taken every change. One that it has dropped anything of is not among them, because
-     * its decision may have lacked the votes that this store needs.
-     */
+    /** The third histories of which the other has taken every change. */
     List<Branch> takenWhole() {
         return thirds.stream()
-                .filter(this::hasNothingBeyondBase)
-                .filter(third -> ends(third.log(), LogFork.Outcome.TAKEN)
+                .filter(third -> hasDroppedNothing() && hasNothingBeyondBase(third))
+                .filter(third -> takenEnds(third.log())
                         .anyMatch(end -> third.contains(end)
                                 && end.count() >= third.lastChange().count()))
                 .toList();
@@ -62,11 +70,17 @@ record EarlierMerges(Branch branch, List<RecordedFork> forks, List<Branch> third
                         || third.from().count() <= branch.from().count());
     }
 
-    private Stream<LogPoint> ends(UUID log, LogFork.Outcome outcome) {
-        return forks.stream()
+    private Stream<LogPoint> takenEnds(UUID log) {
+        return decisions()
+                .filter(fork -> fork.log().equals(log) && fork.outcome() != LogFork.Outcome.ASIDE)
+                .map(fork -> new LogPoint(fork.end(), fork.head()));
+    }
+
+    /** What people have decided in the part of the other history that is not settled here. */
+    private Stream<LogFork> decisions() {
+        return state.forks().stream()
                 .filter(recorded -> recorded.seq() >= branch.since().count())
                 .map(RecordedFork::fork)
-                .filter(fork -> fork.log().equals(log) && fork.outcome() == outcome)
-                .map(fork -> new LogPoint(fork.end(), fork.head()));
+                .filter(fork -> fork.outcome() != LogFork.Outcome.USES);
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.util.List;
+import org.ferrohsm.interop.walk.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -63,6 +64,28 @@ class SeveralHistoriesTest extends WithSnapshots {
         node.asUser("key restore other").succeeded();
         sign("other").succeeded();
         assertSettled();
+    }
+
+    @Test
+    void a_key_that_a_copy_has_set_aside_stays_when_the_copy_is_taken() {
+        Node copy = newMachine();
+        copy.write("store.db", snapshot());
+        generate("orders").succeeded();
+        save();
+        copy.start();
+        copy.run("store resume --set-aside").succeeded();
+        awaitPlace(copy);
+        resume("--set-aside").succeeded();
+        generate("second").succeeded();
+        save();
+        copy.run("store resume").succeeded();
+        copy.asUser("key generate --type aes:256 --label staged").succeeded();
+        awaitPlace(copy);
+        copy.stop();
+
+        assertRefused("its removals", resume(""));
+        resume("--partly").succeeded();
+        assertEquals(List.of("old", "orders", "other", "second", "staged"), labels(""));
     }
 
     @Test

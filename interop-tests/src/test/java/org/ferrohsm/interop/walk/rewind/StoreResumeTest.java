@@ -5,7 +5,6 @@ package org.ferrohsm.interop.walk.rewind;
 import static org.ferrohsm.interop.walk.Node.unchecked;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.time.Clock;
@@ -14,7 +13,6 @@ import java.util.Collections;
 import java.util.List;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
-import org.ferrohsm.core.backup.continuous.ContinuousBackups;
 import org.ferrohsm.interop.walk.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -189,8 +187,7 @@ class StoreResumeTest extends WithSnapshots {
         old.write("store.db", snapshot);
         generateTwinUnseen();
         old.start();
-        ContinuousBackups backups = old.runtime().continuousBackups();
-        assertTrue(backups.await(backups.position(), Duration.ofMinutes(2)), backups::whyUnsaved);
+        awaitPlace(old);
 
         restored.runtime().histories().look(true);
         assertSays("ends before the restored record", restored.run("doctor"));

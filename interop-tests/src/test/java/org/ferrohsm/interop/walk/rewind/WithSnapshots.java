@@ -87,7 +87,11 @@ abstract class WithSnapshots {
     /** Waits until the place and the anchor have everything. */
     void save() {
         node.run("audit anchor").succeeded();
-        ContinuousBackups backups = node.runtime().continuousBackups();
+        awaitPlace(node);
+    }
+
+    static void awaitPlace(Node machine) {
+        ContinuousBackups backups = machine.runtime().continuousBackups();
         assertTrue(backups.await(backups.position(), Duration.ofMinutes(2)), backups::whyUnsaved);
     }
 
