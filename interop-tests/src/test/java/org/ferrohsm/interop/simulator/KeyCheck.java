@@ -269,7 +269,10 @@ final class KeyCheck {
             world.fail(Check.KEYS, "a restore of the place lacks a key or a restriction, and does not say so", detail);
         } else if (!sealsInSafe.equals(world.token.seals())
                 && restored.text().matches("(?s).*(earlier seal|is sealed).*")) {
-            world.truth.requireError("the safe opens no backup of an acknowledged key", detail);
+            // The list of verified seals is among these rows, and nothing protects it (docs/threat-model.md).
+            if (!world.played.contains("row.BACKUP")) {
+                world.truth.requireError("the safe opens no backup of an acknowledged key", detail);
+            }
         } else if (!restored.isDone() && restored.text().contains("damaged when it was backed up")) {
             world.truth.requireError("the place has a damaged copy of the store", detail);
         } else if (!restored.isDone()
