@@ -40,6 +40,7 @@ import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.governance.approval.Vote;
 import org.ferrohsm.core.governance.people.ApproverKey;
+import org.ferrohsm.store.WriteCheck;
 import org.ferrohsm.store.api.StoreLayer;
 import org.ferrohsm.store.api.TokenStore;
 import org.jspecify.annotations.Nullable;
@@ -136,7 +137,11 @@ public final class Node implements AutoCloseable {
             return unopened.newInstance(config(), (Consumer<String>) line -> {}, (LongSupplier) System::nanoTime);
         });
         HsmRuntime runtime = HsmRuntime.open(config(), clock, nanos);
-        replace(StoreLayer.class, runtime.store().raw(), "raw", raw -> between.apply((TokenStore) raw));
+        replace(StoreLayer.class, runtime.store().raw(), "raw", raw -> {
+            TokenStore wrapped = between.apply((TokenStore) raw);
+            replace(WriteCheck.class, runtime.writeCheck(), "store", same -> wrapped);
+            return wrapped;
+        });
         replace(HsmHost.class, host, "runtime", none -> runtime);
         serve(host);
     }
