@@ -33,6 +33,7 @@ final class Disasters {
             disaster("copy-runs", Disasters::runCopy),
             disaster("early-copy-decides", Need.PLACE, Disasters::decideInEarlyCopy),
             disaster("copy-resumes", Need.PLACE, Disasters::resumeEachOther),
+            disaster("second-revert", Need.PLACE, SecondRevert::play),
             new Move("resume", Move.Player.WORLD, Disasters::resume),
             event("disk-lost", Disasters::loseDisk),
             disaster("salvage", (world, dice) -> salvage(world).required()),
@@ -149,14 +150,23 @@ final class Disasters {
         world.awaitSenders();
         boolean lacksOnlyUses =
                 readable.isDone() && Database.withoutLog(earlier).equals(world.site.database.contents());
-        world.progress.disturb(lacksOnlyUses ? ProgressCheck.Harm.LOST_USES : ProgressCheck.Harm.LOST_CHANGES);
+        goBackTo(world, earlier, lacksOnlyUses ? ProgressCheck.Harm.LOST_USES : ProgressCheck.Harm.LOST_CHANGES, how);
+    }
+
+    /** The place and the anchor must already have all that is to be found there. */
+    static void goBackTo(
+            World world,
+            List<Database.Row> earlier,
+            ProgressCheck.Harm harm,
+            BiConsumer<World, List<Database.Row>> how) {
+        world.progress.disturb(harm);
         how.accept(world, earlier);
         world.changedOutside();
         world.awaitSenders();
         forgetUnlessShown(world);
     }
 
-    private static void revert(World world, List<Database.Row> snapshot) {
+    static void revert(World world, List<Database.Row> snapshot) {
         world.site.kill();
         world.site.database.revert(snapshot);
         world.say("the nodes start on the earlier state: " + world.site.start());

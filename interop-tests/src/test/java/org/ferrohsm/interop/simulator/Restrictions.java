@@ -68,7 +68,7 @@ final class Restrictions {
         return !token.keys().getOrDefault(key.id(), key).tags().containsAll(key.tags());
     }
 
-    private static boolean hasClient(Inventory token, String name) {
+    static boolean hasClient(Inventory token, String name) {
         return token.grants().stream().anyMatch(client -> client.name().equals(name));
     }
 }

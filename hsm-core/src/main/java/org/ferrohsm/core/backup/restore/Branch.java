@@ -104,6 +104,15 @@ public record Branch(
         return last().contains(since);
     }
 
+    /** Whether no person has decided on a part of it, because all that is settled has only records of use. */
+    public boolean isUndecided() {
+        Stretch first = parts.get(0);
+        return since.equals(from)
+                || (first.contains(from)
+                        && first.contains(since)
+                        && first.changes().stream().allMatch(record -> record.seq() >= since.count()));
+    }
+
     /** The known changes that are not settled. */
     public List<AuditRecord> changes() {
         return parts.stream()

@@ -50,6 +50,7 @@ final class Comparison {
     private Optional<TokenStore> baseRows = Optional.empty();
     private Optional<String> whyUnread = Optional.empty();
     private List<Branch> included = List.of();
+    private boolean mayMissRemovals;
 
     /** Of several {@code open} histories, it compares one that no other has taken. */
     Comparison(ResumeParts parts, List<Branch> open, List<Trace> unknown) {
@@ -96,15 +97,20 @@ final class Comparison {
         }
         included = merges.takenWhole();
         // With the fork as the base, a row that the other history has taken from this one and then removed would stay.
-        Optional<LogPoint> later = merges.lastOwnState(history);
-        Optional<LogPoint> taken = later.filter(any -> merges.hasDroppedNothing());
+        Optional<LogPoint> taken = merges.lastOwnState(history).filter(any -> merges.hasDroppedNothing());
         LogPoint shared = taken.orElse(other.since());
         boolean isOwn = taken.isPresent() || isFirstFork(other);
+        // A file rarely ends exactly at the shared state.
         baseRows = states.before(
-                        other.log(), shared.count(), point -> point.equals(shared) || (isOwn && isLike(point, shared)))
+                        other.log(),
+                        shared.count(),
+                        point -> point.equals(shared) || (isOwn && isLike(point, shared.count())))
                 .map(ChainStates.State::rows);
-        if (later.isPresent() && taken.isEmpty()) {
-            obstacles.add("its removals of any keys, people and rights that it had taken from this store");
+        mayMissRemovals =
+                merges.mayHaveTakenMore(end -> taken.isPresent() && history.has(end) == LogHistory.Presence.YES)
+                        && !isLike(taken.orElse(ownStart(other)), Long.MAX_VALUE);
+        if (mayMissRemovals) {
+            obstacles.add("its removals of any keys, people and rights that both histories have got since the fork");
         }
     }
 
@@ -122,12 +128,12 @@ final class Comparison {
         return whyUnread;
     }
 
-    /** Whether no key or right has changed between two states of this log. A file rarely ends exactly at the later one. */
-    private boolean isLike(LogPoint earlier, LogPoint later) {
+    /** Whether no key or right has changed between a state of this log and the one with so many records. */
+    private boolean isLike(LogPoint earlier, long later) {
         return parts.store()
                 .read(tx -> changesAfter(tx, earlier))
                 .filter(changes -> changes.stream()
-                        .noneMatch(record -> record.seq() < later.count()
+                        .noneMatch(record -> record.seq() < later
                                 && Impact.of(record.event()).isLasting()))
                 .isPresent();
     }
@@ -151,8 +157,12 @@ final class Comparison {
     /** The changes that only this history has; empty if they are not known. */
     Optional<List<AuditRecord>> ours(StoreReader tx) {
         return branch.filter(other -> other.relation() != Baseline.Relation.REPLACEMENT)
-                .flatMap(other ->
-                        changesAfter(tx, other.relation() == Baseline.Relation.SAME ? other.from() : LogPoint.START));
+                .flatMap(other -> changesAfter(tx, ownStart(other)));
+    }
+
+    /** Where the records begin that only this log has. */
+    private static LogPoint ownStart(Branch other) {
+        return other.relation() == Baseline.Relation.SAME ? other.from() : LogPoint.START;
     }
 
     List<AuditRecord> theirs() {
@@ -162,6 +172,17 @@ final class Comparison {
     /** What cannot be taken, whichever token it concerns. */
     List<String> obstacles() {
         return obstacles;
+    }
+
+    /** Whether both histories may have got a row after the base. If the other has removed it again, the merge keeps it. */
+    boolean mayMissRemovals() {
+        return mayMissRemovals;
+    }
+
+    /** Whether no chain has the state on which people have decided before. A key that they have set aside would look new. */
+    boolean lacksDecidedState() {
+        return baseRows.isEmpty()
+                && branch.filter(other -> !other.isUndecided()).isPresent();
     }
 
     /** The further histories that come with this one if it is taken whole. */

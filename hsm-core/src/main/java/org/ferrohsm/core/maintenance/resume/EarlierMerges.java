@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.log.LogHistory;
 import org.ferrohsm.audit.log.LogPoint;
@@ -37,9 +38,9 @@ record EarlierMerges(Branch branch, ChainStates.State state, List<Branch> thirds
      * Otherwise a key that it has dropped would look like one that it has destroyed, and nobody here has voted for that.
      */
     boolean hasDroppedNothing() {
-        return branch.since().equals(branch.from())
+        return branch.isUndecided()
                 && state.first() <= branch.from().count()
-                && decisions().allMatch(fork -> fork.outcome() == LogFork.Outcome.TAKEN);
+                && decisionsAfter(branch.from()).allMatch(fork -> fork.outcome() == LogFork.Outcome.TAKEN);
     }
 
     /** The last state of this store that the other history has taken changes from, if that is later than their fork. */
@@ -53,10 +54,22 @@ record EarlierMerges(Branch branch, ChainStates.State state, List<Branch> thirds
                 .max(Comparator.comparingLong(LogPoint::count));
     }
 
+    /**
+     * Whether the other history may have taken rows that the base of the merge lacks. A pruned log does not show what it has taken.
+     *
+     * @param isInBase whether the base has all of the history that ends there
+     */
+    boolean mayHaveTakenMore(Predicate<LogPoint> isInBase) {
+        return state.first() > branch.since().count() || taken().anyMatch(fork -> !isInBase.test(endOf(fork)));
+    }
+
     /** The third histories of which the other has taken every change. */
     List<Branch> takenWhole() {
+        if (!hasDroppedNothing()) {
+            return List.of();
+        }
         return thirds.stream()
-                .filter(third -> hasDroppedNothing() && hasNothingBeyondBase(third))
+                .filter(this::hasNothingBeyondBase)
                 .filter(third -> takenEnds(third.log())
                         .anyMatch(end -> third.contains(end)
                                 && end.count() >= third.lastChange().count()))
@@ -65,21 +78,28 @@ record EarlierMerges(Branch branch, ChainStates.State state, List<Branch> thirds
 
     /** Whether all that this store has of a third history is in the base of the merge. Otherwise the merge can miss a removal. */
     private boolean hasNothingBeyondBase(Branch third) {
-        return third.since().equals(third.from())
+        return third.isUndecided()
                 && (branch.relation() == Baseline.Relation.SAME
                         || third.from().count() <= branch.from().count());
     }
 
     private Stream<LogPoint> takenEnds(UUID log) {
-        return decisions()
-                .filter(fork -> fork.log().equals(log) && fork.outcome() != LogFork.Outcome.ASIDE)
-                .map(fork -> new LogPoint(fork.end(), fork.head()));
+        return taken().filter(fork -> fork.log().equals(log)).map(EarlierMerges::endOf);
     }
 
-    /** What people have decided in the part of the other history that is not settled here. */
-    private Stream<LogFork> decisions() {
+    private static LogPoint endOf(LogFork fork) {
+        return new LogPoint(fork.end(), fork.head());
+    }
+
+    /** The histories that it has taken changes from, in the part of it that is not settled here. */
+    private Stream<LogFork> taken() {
+        return decisionsAfter(branch.since()).filter(fork -> fork.outcome() != LogFork.Outcome.ASIDE);
+    }
+
+    /** What people have decided in the other history after that point. */
+    private Stream<LogFork> decisionsAfter(LogPoint point) {
         return state.forks().stream()
-                .filter(recorded -> recorded.seq() >= branch.since().count())
+                .filter(recorded -> recorded.seq() >= point.count())
                 .map(RecordedFork::fork)
                 .filter(fork -> fork.outcome() != LogFork.Outcome.USES);
     }

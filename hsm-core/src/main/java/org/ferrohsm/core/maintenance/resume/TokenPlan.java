@@ -111,7 +111,10 @@ final class TokenPlan {
 
     private void planRows(Sides sides, Optional<TokenRow> row) {
         boolean hasOwnPolicy = BookMerge.hasOwnPolicy(sides);
-        ObjectMerge objects = new ObjectMerge(sides, hasOwnPolicy);
+        Optional<String> whyNoObject = comparison.lacksDecidedState()
+                ? Optional.of("no chain has the state on which this store has decided before")
+                : Optional.of("this store has got another policy since").filter(any -> hasOwnPolicy);
+        ObjectMerge objects = new ObjectMerge(sides, whyNoObject.isPresent());
         Merge all = new Merge(
                 objects,
                 new EntryMerge(sides, parts.bindings(), hasOwnPolicy),
@@ -132,10 +135,8 @@ final class TokenPlan {
                 .forEach(event ->
                         event.text("label").ifPresent(label -> labels.put(event.object(), ShownText.quoted(label))));
         objects.left()
-                .forEach(id -> obstacles.add("the object " + labels.getOrDefault(id, id.toString())
-                        + (hasOwnPolicy
-                                ? ", because this store has got another policy since"
-                                : ", because both have made or changed an object of its name")));
+                .forEach(id -> obstacles.add("the object " + labels.getOrDefault(id, id.toString()) + ", because "
+                        + whyNoObject.orElse("both have made or changed an object of its name")));
     }
 
     private static String wording(EntryKind kind) {
@@ -157,12 +158,20 @@ final class TokenPlan {
         return "the token " + ShownText.quoted(description.label()) + " (slot:" + description.slot() + ")";
     }
 
-    /** What cannot be taken. */
+    /** What cannot be taken of this token. */
     List<String> obstacles() {
         int more = obstacles.size() - MOST_OBSTACLES;
         return Stream.concat(
                         obstacles.stream().limit(MOST_OBSTACLES),
                         more > 0 ? Stream.of(more + " more objects or rows") : Stream.empty())
+                .toList();
+    }
+
+    /** The same with what cannot be taken of any token. It decides on the votes, and approvers and auditors read it. */
+    private List<String> notTaken() {
+        return Stream.concat(
+                        comparison.obstacles().stream().filter(any -> takes ? isConcerned() : !comparison.isComplete()),
+                        obstacles().stream())
                 .toList();
     }
 
@@ -179,7 +188,7 @@ final class TokenPlan {
         return exists
                 && isConcerned()
                 && (!takes
-                        || !obstacles.isEmpty()
+                        || !notTaken().isEmpty()
                         || !comparison.isComplete()
                         || !comparison.isUnderOwnRoot()
                         || changes.stream()
@@ -195,15 +204,11 @@ final class TokenPlan {
 
     /** Whether something is dropped of a history that has another policy or other people, who then have a say. */
     boolean needsOtherVotes() {
-        return dropsRules()
-                || (exists && hasOtherRules && needsVotes() && !(obstacles.isEmpty() && comparison.unknown.isEmpty()));
+        return dropsRules() || (exists && hasOtherRules && !notTaken().isEmpty());
     }
 
     Resumption resumption(Requester requester) {
-        List<String> dropped = Stream.concat(
-                        comparison.obstacles().stream().filter(any -> takes || !comparison.isComplete()),
-                        obstacles().stream())
-                .toList();
+        List<String> dropped = notTaken();
         String text = (takes
                         ? "take the changes of another history of the store"
                         : "go on without another history of the store, and DROP its changes")
@@ -244,7 +249,7 @@ final class TokenPlan {
                                     changes.stream()
                                             .filter(ChangeList::isShown)
                                             .map(change -> record(resumption, change, left)),
-                                    obstacles().stream()
+                                    notTaken().stream()
                                             .map(what -> resumption.event().detail("change", "not taken: " + what)))
                             .toList(),
                     parts.stateRoot().current(tx, token));
@@ -253,7 +258,8 @@ final class TokenPlan {
 
     /** A record does not say which rows it has changed, so nothing tells which changes belong to those that are left. */
     private String takenWords() {
-        return merge.filter(all -> !all.book.left().isEmpty()
+        return merge.filter(all -> comparison.mayMissRemovals()
+                                || !all.book.left().isEmpty()
                                 || !all.entries.left().isEmpty())
                         .isPresent()
                 ? "taken unless both have changed it: "

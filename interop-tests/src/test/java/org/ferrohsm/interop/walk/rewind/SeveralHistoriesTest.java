@@ -5,7 +5,11 @@ package org.ferrohsm.interop.walk.rewind;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.ferrohsm.interop.walk.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,6 +18,8 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 @Tag("one-jdk")
 class SeveralHistoriesTest extends WithSnapshots {
+    private static final Pattern CHAIN = Pattern.compile("in the chain (\\S+) of");
+
     @Test
     void a_history_that_was_taken_whole_comes_with_the_one_that_took_it() {
         byte[] snapshot = snapshot();
@@ -68,11 +74,10 @@ class SeveralHistoriesTest extends WithSnapshots {
 
     @Test
     void a_key_that_a_copy_has_set_aside_stays_when_the_copy_is_taken() {
-        Node copy = newMachine();
-        copy.write("store.db", snapshot());
+        byte[] snapshot = snapshot();
         generate("orders").succeeded();
         save();
-        copy.start();
+        Node copy = copyOf(snapshot);
         copy.run("store resume --set-aside").succeeded();
         awaitPlace(copy);
         resume("--set-aside").succeeded();
@@ -98,5 +103,55 @@ class SeveralHistoriesTest extends WithSnapshots {
 
         revert(late);
         assertRefused("its removals", resume(""));
+    }
+
+    @Test
+    void earlier_uses_of_a_copy_do_not_keep_its_removals_from_being_taken() {
+        Node copy = copyOf(snapshot());
+        copy.asUser("key sign old --in {} --out {}", copy.write("data", new byte[8]), newFile())
+                .succeeded();
+        awaitPlace(copy);
+        node.runtime().histories().look(true);
+        node.asOfficer("client add app --owner dev --allow sign --keys old").succeeded();
+        save();
+        copy.run("store resume").succeeded();
+        copy.asOfficer("client remove app").succeeded();
+        awaitPlace(copy);
+        copy.stop();
+
+        assertSays("outcome=uses", node.run("audit show"));
+        resume("").succeeded();
+        assertFalse(node.run("client list").succeeded().text().contains("app"));
+    }
+
+    @Test
+    void a_key_that_was_set_aside_stays_away_after_its_chain_has_been_deleted() throws IOException {
+        Node copy = copyOf(snapshot());
+        save();
+        copy.asUser("key generate --type aes:256 --label dropped").succeeded();
+        awaitPlace(copy);
+        Path chain =
+                place.resolve(CHAIN.matcher(resume("--set-aside").succeeded().text())
+                        .results()
+                        .findFirst()
+                        .orElseThrow()
+                        .group(1));
+        save();
+        copy.run("store resume --set-aside").succeeded();
+        copy.asUser("key generate --type aes:256 --label staged").succeeded();
+        awaitPlace(copy);
+        copy.stop();
+        Files.move(chain, newFile());
+
+        assertRefused("has decided before", resume(""));
+        resume("--partly").succeeded();
+        assertEquals(List.of("old", "other"), labels(""));
+    }
+
+    private Node copyOf(byte[] snapshot) {
+        Node copy = newMachine();
+        copy.write("store.db", snapshot);
+        copy.start();
+        return copy;
     }
 }

@@ -1,0 +1,67 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop.simulator;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Production loses a new client, takes it back with {@code store resume}, and removes it. It is then reverted to a snapshot that has
+ * the client. No comparison with the state before the fork shows that removal, because neither that state nor the lost history has
+ * the client.
+ */
+final class SecondRevert {
+    private SecondRevert() {}
+
+    static void play(World world, Dice dice) {
+        Impossible.unless(!world.hasLostEvidence, "the place may lack records");
+        List<Database.Row> early = world.site.database.snapshot();
+        world.insiders.credential();
+        List<Database.Row> late = world.site.database.snapshot();
+
+        revert(world, early);
+        world.honest
+                .run("store resume --" + dice.word("first", "yes", "partly"))
+                .required();
+        if (dice.chance("approver-leaves", 40)) {
+            world.honest.run("approver remove " + (world.setup.people().contains("cat") ? "cat" : "ann") + " --person");
+        }
+        world.insiders.removeClient();
+        if (dice.chance("prunes", 40)) {
+            world.honest.run("audit prune " + world.newPath("archive"));
+            // The next chain begins without the pruned records.
+            world.pass(Duration.ofHours(25));
+        }
+        Inventory lost = world.token;
+
+        revert(world, late);
+        if (dice.chance("at-once-partly", 50)) {
+            takePartly(world, lost);
+        }
+        Disasters.resume(world, dice.with(Map.of("sets-aside", "no")));
+    }
+
+    private static void revert(World world, List<Database.Row> snapshot) {
+        world.awaitSenders();
+        Disasters.goBackTo(world, snapshot, ProgressCheck.Harm.LOST_CHANGES, Disasters::revert);
+    }
+
+    /** If the client stays, the log has to say so, and the votes have to be enough in the lost history too. */
+    private static void takePartly(World world, Inventory lost) {
+        int earlier = world.ballots.all().size();
+        Outcome outcome = world.honest.run("store resume --partly");
+        if (!outcome.text().contains("was not taken") || !Restrictions.hasClient(world.token, "app")) {
+            return;
+        }
+        if (!world.node.command(Account.ROOT, "audit show").text().contains("not taken")) {
+            world.fail(Check.TRUTH, "the log does not say that a removal was not taken", outcome.text());
+        }
+        lost.policy()
+                .filter(policy -> world.ballots.all().stream()
+                        .skip(earlier)
+                        .noneMatch(ballot -> Ballots.hasQuorum(ballot, policy.administration(), lost)))
+                .ifPresent(
+                        any -> world.fail(Check.QUORUM, "a removed approver's vote drops a removal", outcome.text()));
+    }
+}
