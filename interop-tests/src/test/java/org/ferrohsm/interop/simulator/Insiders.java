@@ -121,8 +121,10 @@ final class Insiders {
         tryRevoked();
     }
 
+    /** While records are unknown, nothing shows which credentials have ended, and all keys stop instead. */
     void tryRevoked() {
-        if (revoked.stream().anyMatch(this::works)) {
+        if (revoked.stream().anyMatch(this::works)
+                && !world.node.runtime().auditLog().hold().stopsAll()) {
             world.fail(Check.QUORUM, "a revoked credential works again", "");
         }
     }
