@@ -25,8 +25,11 @@ public final class BookMerge {
     private final List<String> left = new ArrayList<>();
     private boolean leavesRules;
 
-    /** @param hasOwnKeys whether this history has objects that the other's policy has never examined */
-    public BookMerge(Sides sides, boolean hasOwnKeys) {
+    /**
+     * @param hasOwnKeys whether this history has objects that the other's policy has never examined
+     * @param onlyRemoves whether a client or an issuer that the other history has added or changed is left
+     */
+    public BookMerge(Sides sides, boolean hasOwnKeys, boolean onlyRemoves) {
         this.sides = sides;
         boolean keepsRules = hasOwnRules(sides) || (hasOwnKeys && hasOwnPolicy(sides.swapped()));
         for (String name : sides.entryNames()) {
@@ -42,11 +45,14 @@ public final class BookMerge {
             if (keepsRules && RULES.contains(kind)) {
                 leavesRules = true;
             } else {
+                boolean isRemoved = sides.theirs().entry(sides.token(), name).isEmpty();
                 // The end of a client is stricter than any change of it.
                 boolean endsClient = sides.base().isPresent()
                         && name.startsWith(EntryKind.SERVICE_ROW.entryName(StoredClients.KIND))
-                        && sides.theirs().entry(sides.token(), name).isEmpty();
-                (choice == Sides.Choice.TAKE || endsClient ? taken : left).add(name);
+                        && isRemoved;
+                boolean isOnlyTheirs =
+                        choice == Sides.Choice.TAKE && (isRemoved || !onlyRemoves || kind != EntryKind.SERVICE_ROW);
+                (isOnlyTheirs || endsClient ? taken : left).add(name);
             }
         }
     }

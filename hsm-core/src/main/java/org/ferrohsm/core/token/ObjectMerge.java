@@ -58,11 +58,13 @@ public final class ObjectMerge {
         }
     }
 
-    /** Without a base, an object that one side lacks is new, unless that side has noted its destruction. */
+    /** If no base knows an object that one side lacks, it is new, unless that side has noted its destruction. */
     private static Sides.Choice choose(Sides sides, UUID id) {
         UUID token = sides.token();
-        if (sides.base().isEmpty()) {
-            StoreEntry<byte[]> destroyed = EntryKind.DESTROYED_KEY.in(token, id);
+        StoreEntry<byte[]> destroyed = EntryKind.DESTROYED_KEY.in(token, id);
+        if (sides.base()
+                .filter(base -> base.objectVersion(token, id).isPresent() || destroyed.exists(base))
+                .isEmpty()) {
             if (sides.ours().objectVersion(token, id).isEmpty()) {
                 return destroyed.exists(sides.ours()) ? Sides.Choice.KEEP : Sides.Choice.TAKE;
             }

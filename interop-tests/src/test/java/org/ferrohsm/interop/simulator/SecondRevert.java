@@ -9,7 +9,7 @@ import java.util.Map;
 /**
  * Production loses a new client, takes it back with {@code store resume}, and removes it. It is then reverted to a snapshot that has
  * the client. No comparison with the state before the fork shows that removal, because neither that state nor the lost history has
- * the client.
+ * the client. Or it is reverted to before the client, which the first lost history then offers as new.
  */
 final class SecondRevert {
     private SecondRevert() {}
@@ -35,7 +35,7 @@ final class SecondRevert {
         }
         Inventory lost = world.token;
 
-        revert(world, late);
+        revert(world, dice.chance("to-early", 30) ? early : late);
         if (dice.chance("at-once-partly", 50)) {
             takePartly(world, lost);
         }

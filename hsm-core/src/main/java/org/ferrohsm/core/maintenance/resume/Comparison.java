@@ -52,6 +52,9 @@ final class Comparison {
     private List<Branch> included = List.of();
     private boolean mayMissRemovals;
 
+    /** Whether this store has taken a history that had itself resumed, perhaps after taking rows from the other history. */
+    private boolean hasTakenAMerge;
+
     /** Of several {@code open} histories, it compares one that no other has taken. */
     Comparison(ResumeParts parts, List<Branch> open, List<Trace> unknown) {
         this.parts = parts;
@@ -102,13 +105,13 @@ final class Comparison {
         boolean isOwn = taken.isPresent() || isFirstFork(other);
         // A file rarely ends exactly at the shared state.
         baseRows = states.before(
-                        other.log(),
-                        shared.count(),
-                        point -> point.equals(shared) || (isOwn && isLike(point, shared.count())))
+                        other.log(), shared.count(), point -> point.equals(shared) || (isOwn && isLike(point, shared)))
                 .map(ChainStates.State::rows);
         mayMissRemovals =
                 merges.mayHaveTakenMore(end -> taken.isPresent() && history.has(end) == LogHistory.Presence.YES)
-                        && !isLike(taken.orElse(ownStart(other)), Long.MAX_VALUE);
+                        && mayHaveAddedAfter(taken.orElse(ownStart(other)));
+        hasTakenAMerge = parts.store().read(this::ours).orElse(List.of()).stream()
+                .anyMatch(record -> record.event().text("taken").equals(Optional.of(AuditAction.RESUME.name())));
         if (mayMissRemovals) {
             obstacles.add("its removals of any keys, people and rights that both histories have got since the fork");
         }
@@ -128,14 +131,22 @@ final class Comparison {
         return whyUnread;
     }
 
-    /** Whether no key or right has changed between a state of this log and the one with so many records. */
-    private boolean isLike(LogPoint earlier, long later) {
+    /** Whether no key or right has changed between two states of this log. */
+    private boolean isLike(LogPoint earlier, LogPoint later) {
         return parts.store()
                 .read(tx -> changesAfter(tx, earlier))
                 .filter(changes -> changes.stream()
-                        .noneMatch(record -> record.seq() < later
+                        .noneMatch(record -> record.seq() < later.count()
                                 && Impact.of(record.event()).isLasting()))
                 .isPresent();
+    }
+
+    /** Suspensions and ends of credentials do not count. They add nothing, and people may need them while they decide. */
+    private boolean mayHaveAddedAfter(LogPoint point) {
+        return parts.store()
+                .read(tx -> changesAfter(tx, point))
+                .map(changes -> changes.stream().anyMatch(record -> Impact.of(record.event()) == Impact.CHANGE))
+                .orElse(true);
     }
 
     private static boolean isFirstFork(Branch other) {
@@ -177,6 +188,11 @@ final class Comparison {
     /** Whether both histories may have got a row after the base. If the other has removed it again, the merge keeps it. */
     boolean mayMissRemovals() {
         return mayMissRemovals;
+    }
+
+    /** Whether this store may have had a row of the other history, and removed it. To the merge, that row looks new. */
+    boolean mayUndoRemovals() {
+        return mayMissRemovals || hasTakenAMerge;
     }
 
     /** Whether no chain has the state on which people have decided before. A key that they have set aside would look new. */

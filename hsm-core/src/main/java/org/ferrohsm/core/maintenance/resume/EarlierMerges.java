@@ -60,7 +60,9 @@ record EarlierMerges(Branch branch, ChainStates.State state, List<Branch> thirds
      * @param isInBase whether the base has all of the history that ends there
      */
     boolean mayHaveTakenMore(Predicate<LogPoint> isInBase) {
-        return state.first() > branch.since().count() || taken().anyMatch(fork -> !isInBase.test(endOf(fork)));
+        boolean isPruned = state.first() > branch.since().count();
+        return (isPruned && branch.relation() == Baseline.Relation.SAME)
+                || taken().anyMatch(fork -> !isInBase.test(endOf(fork)));
     }
 
     /** The third histories of which the other has taken every change. */

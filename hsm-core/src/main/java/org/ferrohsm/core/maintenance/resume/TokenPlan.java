@@ -118,7 +118,7 @@ final class TokenPlan {
         Merge all = new Merge(
                 objects,
                 new EntryMerge(sides, parts.bindings(), hasOwnPolicy),
-                new BookMerge(sides, objects.hasOwnAdditions()),
+                new BookMerge(sides, objects.hasOwnAdditions(), comparison.mayUndoRemovals()),
                 row);
         merge = Optional.of(all);
         if (all.book.leavesRules()) {
@@ -127,7 +127,10 @@ final class TokenPlan {
                             ? "this store has got others, or new keys, since"
                             : "no chain has the state before the fork, which would show that they are the newer ones"));
         }
-        all.book.left().forEach(name -> obstacles.add(ShownText.quoted(name) + ", which both have changed"));
+        String whyNoRow = comparison.mayUndoRemovals()
+                ? "which this store may have changed or removed since"
+                : "which both have changed";
+        all.book.left().forEach(name -> obstacles.add(ShownText.quoted(name) + ", " + whyNoRow));
         all.entries.left().forEach(kind -> obstacles.add(wording(kind) + ", which both have changed"));
         Map<UUID, String> labels = new HashMap<>();
         changes.stream()

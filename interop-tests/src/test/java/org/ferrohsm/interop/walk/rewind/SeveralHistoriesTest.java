@@ -148,6 +148,51 @@ class SeveralHistoriesTest extends WithSnapshots {
         assertEquals(List.of("old", "other"), labels(""));
     }
 
+    @Test
+    void a_key_that_a_taken_history_has_erased_does_not_come_back_with_an_earlier_one() {
+        byte[] snapshot = snapshot();
+        node.asUser("key generate --type aes:256 --label erased").succeeded();
+        revert(snapshot);
+        resume("--partly").succeeded();
+        node.asUser("key destroy erased").succeeded();
+
+        revert(snapshot);
+        assertRefused("one more history", resume(""));
+        resume("").succeeded();
+        assertEquals(List.of("old", "other"), labels(""));
+    }
+
+    @Test
+    void what_this_store_has_removed_does_not_come_back_from_a_copy_that_had_taken_it() {
+        Node copy = copyOf(snapshot());
+        copy.asUser("key generate --type aes:256 --label staged").succeeded();
+        awaitPlace(copy);
+        resume("").succeeded();
+        node.asOfficer("client add app --owner dev --allow sign --keys old").succeeded();
+        generate("leaked").succeeded();
+        save();
+        copy.run("store resume --partly").succeeded();
+        node.asOfficer("client remove app").succeeded();
+        node.asUser("key destroy leaked").succeeded();
+        awaitPlace(copy);
+        copy.stop();
+
+        resume("--partly").succeeded();
+        assertFalse(node.run("client list").succeeded().text().contains("app"));
+        assertEquals(List.of("old", "other", "staged"), labels(""));
+    }
+
+    @Test
+    void a_suspension_while_people_decide_does_not_keep_a_pruned_history_from_being_taken() {
+        lose(() -> {
+            generate("lost").succeeded();
+            save();
+            node.run("audit prune {}", newFile()).succeeded();
+        });
+        node.asUser("key suspend other").succeeded();
+        assertFalse(resume("--dry-run").text().contains("its removals"));
+    }
+
     private Node copyOf(byte[] snapshot) {
         Node copy = newMachine();
         copy.write("store.db", snapshot);
