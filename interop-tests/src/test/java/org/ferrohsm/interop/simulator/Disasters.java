@@ -208,8 +208,9 @@ final class Disasters {
             runBeside(world, copy, "token init --label decoy").required();
             runBeside(world, copy, "token delete --token first --yes").required();
         }
-        // Until production has decided, a restore picks the copy, and only warns of the history that it has set aside.
-        resume(world, dice);
+        if (dice.chance("decides", 70)) {
+            resume(world, dice);
+        }
     }
 
     /** Production makes a key, a running copy decides on that, and production decides on the copy. All that happens twice. */

@@ -55,12 +55,14 @@ record Rivals(
         try (OpenChain chain = new OpenChain(copy, seals);
                 RootKeys keys = chain.keys()) {
             List<LogFork> forks = new ArrayList<>();
+            Set<UUID> tokens = new HashSet<>();
             Stretch log = ChainRecords.lastOf(
                     chain.log(),
                     any -> false,
-                    row -> AuditRecord.of(row)
-                            .flatMap(record -> LogFork.of(record.event()))
-                            .ifPresent(forks::add));
+                    row -> AuditRecord.of(row).map(AuditRecord::event).ifPresent(event -> {
+                        LogFork.of(event).ifPresent(forks::add);
+                        Optional.ofNullable(event.token()).ifPresent(tokens::add);
+                    }));
             Optional<Lineage> lineage = ChainRecords.lineage(place, copy.name(), keys);
             Baseline baseline = baseline(copy, log, lineage, forks);
             HistoryReader.Found found = new HistoryReader(place, () -> keys, () -> seals, () -> scratch)
@@ -86,6 +88,13 @@ record Rivals(
                     .forEach(end -> rivals.settled.add(end.chain()));
             found.branches().stream()
                     .filter(branch -> branch.isOpen() && !continues(branch, log))
+                    .forEach(branch -> rivals.open.put(branch.chains().get(0).chain(), describe(branch)));
+            // A copy from before a token needs none of that token's votes to set its history aside.
+            dropped(forks, found.branches())
+                    .map(branch -> branch.knowing(List.of()))
+                    .filter(branch -> branch.changes().stream()
+                            .map(record -> record.event().token())
+                            .anyMatch(token -> token != null && !tokens.contains(token)))
                     .forEach(branch -> rivals.open.put(branch.chains().get(0).chain(), describe(branch)));
             for (Map.Entry<String, String> doubt : found.doubts().entrySet()) {
                 String name = doubt.getKey();
@@ -115,20 +124,27 @@ record Rivals(
 
     /** The warning for histories that were not taken whole. It may be a copy that has decided so, and so it names their chains. */
     private static Optional<String> setAside(List<LogFork> forks, List<Branch> branches) {
-        List<LogPoint> ends = forks.stream()
-                .filter(fork -> fork.outcome() == LogFork.Outcome.ASIDE || fork.outcome() == LogFork.Outcome.PARTLY)
-                .map(fork -> new LogPoint(fork.end(), fork.head()))
-                .toList();
-        String chains = branches.stream()
-                .filter(branch -> ends.stream().anyMatch(branch::contains))
+        String chains = dropped(forks, branches)
                 .limit(MOST_NAMED)
                 .map(branch -> ". To restore the one of " + branch.writer() + " instead, use --log "
                         + branch.chains().get(0).chain())
                 .collect(Collectors.joining());
-        return ends.isEmpty()
+        return forks.stream().noneMatch(Rivals::hasDropped)
                 ? Optional.empty()
                 : Optional.of("this store has set another history aside, or a part of it, whose keys are not restored:"
                         + " `ferrohsm backup show` lists those that the place has" + chains);
+    }
+
+    private static boolean hasDropped(LogFork fork) {
+        return fork.outcome() == LogFork.Outcome.ASIDE || fork.outcome() == LogFork.Outcome.PARTLY;
+    }
+
+    /** The histories that were set aside, or taken only in part. */
+    private static Stream<Branch> dropped(List<LogFork> forks, List<Branch> branches) {
+        return branches.stream()
+                .filter(branch -> forks.stream()
+                        .filter(Rivals::hasDropped)
+                        .anyMatch(fork -> branch.contains(new LogPoint(fork.end(), fork.head()))));
     }
 
     private static Baseline baseline(ChainCopy copy, Stretch log, Optional<Lineage> lineage, List<LogFork> forks) {

@@ -193,6 +193,19 @@ class SeveralHistoriesTest extends WithSnapshots {
         assertFalse(resume("--dry-run").text().contains("its removals"));
     }
 
+    @Test
+    void a_restore_does_not_pick_a_copy_that_lacks_a_token_of_the_history_that_it_has_set_aside() {
+        byte[] early = snapshot();
+        node.asOfficer("token init --label later --pin env:PIN").succeeded();
+        halt();
+        Node copy = copyOf(early);
+        copy.run("store resume --set-aside").succeeded();
+        awaitPlace(copy);
+        copy.stop();
+
+        assertRefused("two histories", newMachine().run("backup restore {}", place));
+    }
+
     private Node copyOf(byte[] snapshot) {
         Node copy = newMachine();
         copy.write("store.db", snapshot);
