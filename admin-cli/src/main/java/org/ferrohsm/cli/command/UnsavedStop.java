@@ -23,6 +23,7 @@ final class UnsavedStop {
             "revoke",
             "set-pin",
             "suspend",
+            "tag",
             "trash",
             "withdraw");
 
