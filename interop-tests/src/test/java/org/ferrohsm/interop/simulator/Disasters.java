@@ -33,6 +33,7 @@ final class Disasters {
             disaster("copy-runs", Disasters::runCopy),
             disaster("early-copy-decides", Need.PLACE, Disasters::decideInEarlyCopy),
             disaster("copy-resumes", Need.PLACE, Disasters::resumeEachOther),
+            disaster("lost-copy-runs", Need.PLACE, Disasters::runCopyOfLostHistory),
             disaster("second-revert", Need.PLACE, SecondRevert::play),
             new Move("resume", Move.Player.WORLD, Disasters::resume),
             event("disk-lost", Disasters::loseDisk),
@@ -198,19 +199,47 @@ final class Disasters {
         Impossible.unless(world.replaced.isEmpty(), "the early snapshot belongs to a replaced store");
         goBack(world, dice, Disasters::revert);
         try (Site copy = copy(world, world.beforeToken)) {
-            copy.start().required();
-            int histories = 0;
-            Outcome outcome;
-            do {
-                outcome = copy.first().command(Account.ROOT, "store resume --set-aside");
-            } while (outcome.text().contains("one more history") && ++histories <= world.played.size());
+            setAllAside(world, copy);
             runBeside(world, copy, "token init --label first").required();
             runBeside(world, copy, "token init --label decoy").required();
             runBeside(world, copy, "token delete --token first --yes").required();
+            for (int prunes = dice.chance("prunes", 20) ? 2 : 0; prunes > 0; prunes--) {
+                runBeside(world, copy, "audit prune " + world.newPath("archive"));
+                world.time.pass(Duration.ofHours(25));
+                runBeside(world, copy, "key generate --type aes:256 --label other-" + prunes);
+            }
         }
         if (dice.chance("decides", 70)) {
             resume(world, dice);
         }
+    }
+
+    private static void setAllAside(World world, Site copy) {
+        copy.start().required();
+        int histories = 0;
+        Outcome outcome;
+        do {
+            outcome = copy.first().command(Account.ROOT, "store resume --set-aside");
+        } while (outcome.text().contains("one more history") && ++histories <= world.played.size());
+    }
+
+    /** Production loses a new client, takes it back, and removes it. A copy from the lost history still has the client. */
+    private static void runCopyOfLostHistory(World world, Dice dice) {
+        Impossible.unless(!world.hasLostEvidence && world.token.policy().isEmpty(), "the copy could not decide");
+        List<Database.Row> early = world.site.database.snapshot();
+        world.insiders.credential();
+        List<Database.Row> withClient = world.site.database.snapshot();
+        world.honest.once(Account.APPLICATION, "key generate --type hmac:256 --label other-" + world.played.size());
+        world.awaitSenders();
+        goBackTo(world, early, ProgressCheck.Harm.LOST_CHANGES, Disasters::revert);
+        world.honest.run("store resume").required();
+        world.insiders.removeClient();
+        world.awaitSenders();
+        try (Site copy = copy(world, withClient)) {
+            setAllAside(world, copy);
+            runBeside(world, copy, "key generate --type aes:256 --label other-trial");
+        }
+        resume(world, dice);
     }
 
     /** Production makes a key, a running copy decides on that, and production decides on the copy. All that happens twice. */

@@ -90,7 +90,8 @@ final class HonestPeople {
                     ? world.node.command(account, line + " --token slot:0")
                     : first;
         });
-
+        // The command has warned that nothing outside the store shows this change.
+        world.hasLostEvidence |= outcome.text().contains("not saved yet") && !world.setup.hasAnchor;
         if (!outcome.isDone() && !outcome.isWaiting()) {
             world.say(outcome.toString());
         }

@@ -90,12 +90,15 @@ record Rivals(
                     .filter(branch -> branch.isOpen() && !continues(branch, log))
                     .forEach(branch -> rivals.open.put(branch.chains().get(0).chain(), describe(branch)));
             // A copy from before a token needs none of that token's votes to set its history aside.
-            dropped(forks, found.branches())
+            found.branches().stream()
+                    .filter(branch -> branch.isSettled() && branch.relation() == Baseline.Relation.SAME)
                     .map(branch -> branch.knowing(List.of()))
                     .filter(branch -> branch.changes().stream()
                             .map(record -> record.event().token())
                             .anyMatch(token -> token != null && !tokens.contains(token)))
-                    .forEach(branch -> rivals.open.put(branch.chains().get(0).chain(), describe(branch)));
+                    .forEach(branch -> rivals.open.put(
+                            branch.chains().get(0).chain(),
+                            describe(branch) + "; the other has set it aside, but lacks one of its tokens"));
             for (Map.Entry<String, String> doubt : found.doubts().entrySet()) {
                 String name = doubt.getKey();
                 String why = doubt.getValue();
@@ -124,27 +127,20 @@ record Rivals(
 
     /** The warning for histories that were not taken whole. It may be a copy that has decided so, and so it names their chains. */
     private static Optional<String> setAside(List<LogFork> forks, List<Branch> branches) {
-        String chains = dropped(forks, branches)
+        List<LogPoint> ends = forks.stream()
+                .filter(fork -> fork.outcome() == LogFork.Outcome.ASIDE || fork.outcome() == LogFork.Outcome.PARTLY)
+                .map(fork -> new LogPoint(fork.end(), fork.head()))
+                .toList();
+        String chains = branches.stream()
+                .filter(branch -> ends.stream().anyMatch(branch::contains))
                 .limit(MOST_NAMED)
                 .map(branch -> ". To restore the one of " + branch.writer() + " instead, use --log "
                         + branch.chains().get(0).chain())
                 .collect(Collectors.joining());
-        return forks.stream().noneMatch(Rivals::hasDropped)
+        return ends.isEmpty()
                 ? Optional.empty()
                 : Optional.of("this store has set another history aside, or a part of it, whose keys are not restored:"
                         + " `ferrohsm backup show` lists those that the place has" + chains);
-    }
-
-    private static boolean hasDropped(LogFork fork) {
-        return fork.outcome() == LogFork.Outcome.ASIDE || fork.outcome() == LogFork.Outcome.PARTLY;
-    }
-
-    /** The histories that were set aside, or taken only in part. */
-    private static Stream<Branch> dropped(List<LogFork> forks, List<Branch> branches) {
-        return branches.stream()
-                .filter(branch -> forks.stream()
-                        .filter(Rivals::hasDropped)
-                        .anyMatch(fork -> branch.contains(new LogPoint(fork.end(), fork.head()))));
     }
 
     private static Baseline baseline(ChainCopy copy, Stretch log, Optional<Lineage> lineage, List<LogFork> forks) {

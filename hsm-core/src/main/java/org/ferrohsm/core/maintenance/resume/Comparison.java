@@ -19,6 +19,7 @@ import org.ferrohsm.audit.log.LogHistory;
 import org.ferrohsm.audit.log.LogPoint;
 import org.ferrohsm.audit.log.TokenSummary;
 import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.audit.record.Impact;
 import org.ferrohsm.core.backup.history.Trace;
@@ -51,9 +52,7 @@ final class Comparison {
     private Optional<String> whyUnread = Optional.empty();
     private List<Branch> included = List.of();
     private boolean mayMissRemovals;
-
-    /** Whether this store has taken a history that had itself resumed, perhaps after taking rows from the other history. */
-    private boolean hasTakenAMerge;
+    private boolean mayUndoRemovals;
 
     /** Of several {@code open} histories, it compares one that no other has taken. */
     Comparison(ResumeParts parts, List<Branch> open, List<Trace> unknown) {
@@ -110,8 +109,13 @@ final class Comparison {
         mayMissRemovals =
                 merges.mayHaveTakenMore(end -> taken.isPresent() && history.has(end) == LogHistory.Presence.YES)
                         && mayHaveAddedAfter(taken.orElse(ownStart(other)));
-        hasTakenAMerge = parts.store().read(this::ours).orElse(List.of()).stream()
-                .anyMatch(record -> record.event().text("taken").equals(Optional.of(AuditAction.RESUME.name())));
+        List<AuditEvent> ours = parts.store().read(this::ours).orElse(List.of()).stream()
+                .map(AuditRecord::event)
+                .toList();
+        // This store can have had a row of the other history only if one of the two has resumed.
+        mayUndoRemovals = mayMissRemovals
+                || (ours.stream().anyMatch(event -> event.is(AuditAction.RESUME))
+                        && ours.stream().anyMatch(Comparison::mayEndAccess));
         if (mayMissRemovals) {
             obstacles.add("its removals of any keys, people and rights that both histories have got since the fork");
         }
@@ -147,6 +151,17 @@ final class Comparison {
                 .read(tx -> changesAfter(tx, point))
                 .map(changes -> changes.stream().anyMatch(record -> Impact.of(record.event()) == Impact.CHANGE))
                 .orElse(true);
+    }
+
+    /** Whether a record may have ended a client, a credential or an issuer. A merge in a history that was taken can hide any of that. */
+    private static boolean mayEndAccess(AuditEvent event) {
+        Optional<String> taken = event.text("taken");
+        String action = taken.orElse(event.operation());
+        String change = event.text("change").orElse("");
+        return taken.equals(Optional.of(AuditAction.RESUME.name()))
+                || action.equals(AuditAction.ISSUER_CHANGE.name())
+                || (action.equals(AuditAction.CLIENT_CHANGE.name())
+                        && (change.contains("remove the client ") || change.contains("revoke the credential ")));
     }
 
     private static boolean isFirstFork(Branch other) {
@@ -192,7 +207,7 @@ final class Comparison {
 
     /** Whether this store may have had a row of the other history, and removed it. To the merge, that row looks new. */
     boolean mayUndoRemovals() {
-        return mayMissRemovals || hasTakenAMerge;
+        return mayUndoRemovals;
     }
 
     /** Whether no chain has the state on which people have decided before. A key that they have set aside would look new. */
