@@ -395,6 +395,8 @@ final class Disasters {
         }
         if (outcome.isDone()) {
             boolean keepsDamage = world.progress.harm() == ProgressCheck.Harm.CHANGED_ROWS;
+            // A salvage copies the store as it is, so changes that only the place has still need a decision.
+            world.hasHadOtherChanges |= world.progress.hasGoneBack();
             world.quorum.forgetAllButNames();
             world.moveTo(next);
             world.progress.disturb(keepsDamage ? ProgressCheck.Harm.CHANGED_ROWS : ProgressCheck.Harm.NONE);
