@@ -91,7 +91,7 @@ record Rivals(
                     .forEach(branch -> rivals.open.put(branch.chains().get(0).chain(), describe(branch)));
             // A copy from before a token needs none of that token's votes to set its history aside.
             found.branches().stream()
-                    .filter(branch -> branch.isSettled() && branch.relation() == Baseline.Relation.SAME)
+                    .filter(branch -> !branch.isOpen() && branch.relation() == Baseline.Relation.SAME)
                     .map(branch -> branch.knowing(List.of()))
                     .filter(branch -> branch.changes().stream()
                             .map(record -> record.event().token())

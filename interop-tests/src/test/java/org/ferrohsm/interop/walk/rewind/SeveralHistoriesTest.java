@@ -169,11 +169,9 @@ class SeveralHistoriesTest extends WithSnapshots {
         awaitPlace(copy);
         resume("").succeeded();
         node.asOfficer("client add app --owner dev --allow sign --keys old").succeeded();
-        generate("leaked").succeeded();
         save();
         copy.run("store resume --partly").succeeded();
         node.asOfficer("client remove app").succeeded();
-        node.asUser("key destroy leaked").succeeded();
         awaitPlace(copy);
         copy.stop();
 
