@@ -81,7 +81,7 @@ final class ChainRecords {
      * Reads from the chain's last authentic file backwards, until {@code isEnough} or a file that does not open.
      *
      * @param isShared whether these records, and so all before them, are of no interest
-     * @param problems gets the reason for each file that does not open
+     * @param problems gets the reason for each file that is missing or does not open
      * @return the files that follow each other, by their numbers
      */
     NavigableMap<Long, Stretch> readBack(
@@ -95,6 +95,7 @@ final class ChainRecords {
                         && (file == null
                                 || !file.end()
                                         .equals(read.firstEntry().getValue().start()))) {
+                    problems.add("no file leads to " + chain.describe(read.firstKey()));
                     break;
                 }
                 if (file != null) {

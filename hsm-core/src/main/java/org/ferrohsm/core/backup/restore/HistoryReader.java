@@ -48,12 +48,17 @@ public final class HistoryReader {
      *
      * @param own the chains that have turned out to be part of the baseline
      * @param doubts why chains could not be compared, by their names
+     * @param damaged the chains of which a file was needed, and is missing or does not open
      * @param listed all chains of related logs
      */
     public record Found(
-            List<Branch> branches, List<ChainEnd> own, SortedMap<String, String> doubts, Set<String> listed) {
+            List<Branch> branches,
+            List<ChainEnd> own,
+            SortedMap<String, String> doubts,
+            Set<String> damaged,
+            Set<String> listed) {
         public static Found nothing() {
-            return new Found(new ArrayList<>(), new ArrayList<>(), new TreeMap<>(), new HashSet<>());
+            return new Found(new ArrayList<>(), new ArrayList<>(), new TreeMap<>(), new HashSet<>(), new HashSet<>());
         }
     }
 
@@ -132,7 +137,7 @@ public final class HistoryReader {
             // They may be the beginnings of one that has been settled.
             return read(baseline, Depth.SETTLED);
         }
-        return new Found(joinAcrossGaps(found.branches), found.own, found.doubts, found.listed);
+        return new Found(joinAcrossGaps(found.branches), found.own, found.doubts, found.damaged, found.listed);
     }
 
     private static boolean isAmongNewest(String chain, List<String> chains) {
@@ -219,7 +224,9 @@ public final class HistoryReader {
         List<String> problems = new ArrayList<>();
         NavigableMap<Long, Stretch> files = reader.readBack(
                 chain, endsShared, isPassedOver.or(file -> isEnough(presence.apply(file.start()))), problems);
-
+        if (!problems.isEmpty()) {
+            found.damaged.add(chain.name());
+        }
         if (files.isEmpty()) {
             lineage.ifPresent(known -> files.put(0L, Stretch.empty(known.head(), known.node(), known.millis())));
         }

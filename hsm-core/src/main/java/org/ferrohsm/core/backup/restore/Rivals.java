@@ -89,16 +89,9 @@ record Rivals(
             found.branches().stream()
                     .filter(branch -> branch.isOpen() && !continues(branch, log))
                     .forEach(branch -> rivals.open.put(branch.chains().get(0).chain(), describe(branch)));
-            // A copy from before a token needs none of that token's votes to set its history aside.
-            found.branches().stream()
-                    .filter(branch -> !branch.isOpen() && branch.relation() == Baseline.Relation.SAME)
-                    .map(branch -> branch.knowing(List.of()))
-                    .filter(branch -> branch.changes().stream()
-                            .map(record -> record.event().token())
-                            .anyMatch(token -> token != null && !tokens.contains(token)))
-                    .forEach(branch -> rivals.open.put(
-                            branch.chains().get(0).chain(),
-                            describe(branch) + "; the other has set it aside, but lacks one of its tokens"));
+            if (log.start().count() > 0 || forks.stream().anyMatch(Rivals::drops)) {
+                rivals.addPossibleOwnersOfTokens(found, baseline, tokens);
+            }
             for (Map.Entry<String, String> doubt : found.doubts().entrySet()) {
                 String name = doubt.getKey();
                 String why = doubt.getValue();
@@ -125,10 +118,35 @@ record Rivals(
         }
     }
 
+    private static boolean drops(LogFork fork) {
+        return fork.outcome() == LogFork.Outcome.ASIDE || fork.outcome() == LogFork.Outcome.PARTLY;
+    }
+
+    /**
+     * Keeps a settled history as a choice if it has a token that the chain lacks, or if its files cannot show that it has none. A copy
+     * from before a token needs none of that token's votes to set its history aside.
+     */
+    private void addPossibleOwnersOfTokens(HistoryReader.Found found, Baseline baseline, Set<UUID> tokens) {
+        found.branches().stream()
+                .filter(branch -> !branch.isOpen() && branch.relation() == Baseline.Relation.SAME)
+                .map(branch -> branch.knowing(List.of()))
+                .filter(branch -> branch.changes().stream()
+                        .map(record -> record.event().token())
+                        .anyMatch(token -> token != null && !tokens.contains(token)))
+                .forEach(branch -> open.put(
+                        branch.chains().get(0).chain(),
+                        describe(branch) + "; the other has decided on it, but lacks one of its tokens"));
+        baseline.known().values().stream()
+                .filter(end -> !end.isOwn() && found.damaged().contains(end.chain()))
+                .filter(end -> end.chain().startsWith(baseline.log().toString()))
+                .forEach(end -> open.putIfAbsent(
+                        end.chain(), "the other has decided on it, but a damaged file may hide further tokens"));
+    }
+
     /** The warning for histories that were not taken whole. It may be a copy that has decided so, and so it names their chains. */
     private static Optional<String> setAside(List<LogFork> forks, List<Branch> branches) {
         List<LogPoint> ends = forks.stream()
-                .filter(fork -> fork.outcome() == LogFork.Outcome.ASIDE || fork.outcome() == LogFork.Outcome.PARTLY)
+                .filter(Rivals::drops)
                 .map(fork -> new LogPoint(fork.end(), fork.head()))
                 .toList();
         String chains = branches.stream()
