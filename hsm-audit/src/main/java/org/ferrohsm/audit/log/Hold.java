@@ -69,8 +69,7 @@ public final class Hold {
 
     private static void note(Taken taken, AuditEvent event) {
         String change = event.text("change").orElse("");
-        // A record of `store resume` repeats the action of the change that it has taken.
-        String action = event.is(AuditAction.RESUME) ? event.text("taken").orElse("") : event.operation();
+        String action = Impact.actionOf(event);
         if (OF_TOKEN.contains(action)) {
             taken.everything = true;
         } else if (is(action, AuditAction.KEY_STATE, AuditAction.OBJECT_CHANGE, AuditAction.OBJECT_DESTROY)) {

@@ -46,6 +46,9 @@ public enum Impact {
                     "OBJECT_CREATE OBJECT_COPY OBJECT_DESTROY KEY_GENERATE KEY_DERIVE KEY_UNWRAP KEY_ENCAPSULATE KEY_DECAPSULATE")
             .collect(Collectors.toUnmodifiableSet());
 
+    /** Released records of CLIENT_CHANGE say only in their sentence what has changed. */
+    private static final Set<String> ENDS_OF_ACCESS = Set.of("revoke the credential ", "remove the client ");
+
     private static Stream<Map.Entry<String, Impact>> row(Impact impact, String actions) {
         return names(actions).map(name -> Map.entry(name, impact));
     }
@@ -77,11 +80,24 @@ public enum Impact {
     }
 
     private static boolean isStop(AuditEvent event) {
-        String change = event.text("change").orElse("");
         return event.is(AuditAction.KEY_STATE)
                 ? event.text("to").equals(Optional.of("suspended")) && event.approvalHash() == null
                 : event.is(AuditAction.CLIENT_CHANGE)
-                        && (change.startsWith("revoke the credential ") || change.startsWith("remove the client "));
+                        && ENDS_OF_ACCESS.stream().anyMatch(event.text("change").orElse("")::startsWith);
+    }
+
+    /** The name of a record's action. For a record of {@code store resume}, it is that of the change which was taken. */
+    public static String actionOf(AuditEvent event) {
+        return event.text("taken").filter(any -> event.is(AuditAction.RESUME)).orElse(event.operation());
+    }
+
+    /** Whether a record may have ended a client, a credential or an issuer. A merge in a history that was taken can hide any of that. */
+    public static boolean mayEndAccess(AuditEvent event) {
+        String action = actionOf(event);
+        return event.text("taken").equals(Optional.of(AuditAction.RESUME.name()))
+                || action.equals(AuditAction.ISSUER_CHANGE.name())
+                || (action.equals(AuditAction.CLIENT_CHANGE.name())
+                        && ENDS_OF_ACCESS.stream().anyMatch(event.text("change").orElse("")::contains));
     }
 
     /** Whether more than the record is lost. */

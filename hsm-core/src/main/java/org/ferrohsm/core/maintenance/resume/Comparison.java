@@ -115,7 +115,7 @@ final class Comparison {
         // This store can have had a row of the other history only if one of the two has resumed.
         mayUndoRemovals = mayMissRemovals
                 || (ours.stream().anyMatch(event -> event.is(AuditAction.RESUME))
-                        && ours.stream().anyMatch(Comparison::mayEndAccess));
+                        && ours.stream().anyMatch(Impact::mayEndAccess));
         if (mayMissRemovals) {
             obstacles.add("its removals of any keys, people and rights that both histories have got since the fork");
         }
@@ -145,23 +145,15 @@ final class Comparison {
                 .isPresent();
     }
 
-    /** Suspensions and ends of credentials do not count. They add nothing, and people may need them while they decide. */
+    /**
+     * Whether this store may have added a row after that point. Suspensions and ends of credentials do not count, because they add
+     * nothing, and people may need them while they decide.
+     */
     private boolean mayHaveAddedAfter(LogPoint point) {
         return parts.store()
                 .read(tx -> changesAfter(tx, point))
                 .map(changes -> changes.stream().anyMatch(record -> Impact.of(record.event()) == Impact.CHANGE))
                 .orElse(true);
-    }
-
-    /** Whether a record may have ended a client, a credential or an issuer. A merge in a history that was taken can hide any of that. */
-    private static boolean mayEndAccess(AuditEvent event) {
-        Optional<String> taken = event.text("taken");
-        String action = taken.orElse(event.operation());
-        String change = event.text("change").orElse("");
-        return taken.equals(Optional.of(AuditAction.RESUME.name()))
-                || action.equals(AuditAction.ISSUER_CHANGE.name())
-                || (action.equals(AuditAction.CLIENT_CHANGE.name())
-                        && (change.contains("remove the client ") || change.contains("revoke the credential ")));
     }
 
     private static boolean isFirstFork(Branch other) {

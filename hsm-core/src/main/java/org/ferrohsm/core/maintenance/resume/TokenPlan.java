@@ -152,9 +152,7 @@ final class TokenPlan {
     }
 
     private boolean has(AuditAction action) {
-        return changes.stream()
-                .map(AuditRecord::event)
-                .anyMatch(event -> event.is(action) || event.text("taken").equals(Optional.of(action.name())));
+        return changes.stream().map(AuditRecord::event).map(Impact::actionOf).anyMatch(action.name()::equals);
     }
 
     String title() {
@@ -279,7 +277,7 @@ final class TokenPlan {
                 && !(isOfRules && dropsRules());
         AuditEvent.Builder event = resumption
                 .event()
-                .detail(isTaken ? "taken" : "dropped", was.text("taken").orElse(was.operation()))
+                .detail(isTaken ? "taken" : "dropped", Impact.actionOf(was))
                 .detail("change", (isTaken ? takenWords() : "dropped: ") + ChangeList.sentence(change))
                 .detail("record", change.seq());
         Stream.of("label", "role", "user").forEach(name -> was.text(name).ifPresent(text -> event.detail(name, text)));
