@@ -175,7 +175,8 @@ final class Disasters {
 
     /** The checks exempt records that neither the place nor the anchor can show. */
     private static void forgetUnlessShown(World world) {
-        boolean isShown = (world.setup.hasPlace || world.setup.hasAnchor) && !world.hasLostEvidence;
+        boolean isShown =
+                (world.setup.hasPlace || world.setup.hasAnchor) && !world.hasLostEvidence && !world.hasUnsavedChange;
         if (!isShown && world.progress.harm() != ProgressCheck.Harm.NONE) {
             world.forget();
         }
@@ -375,6 +376,7 @@ final class Disasters {
             // The restore has said that it undoes what came later.
             world.quorum.forget();
             world.moveTo(next);
+            world.progress.noteRestoredDamage();
         } else {
             next.close();
         }
@@ -397,7 +399,12 @@ final class Disasters {
             boolean keepsDamage = world.progress.harm() == ProgressCheck.Harm.CHANGED_ROWS;
             // A salvage copies the store as it is, so changes that only the place has still need a decision.
             world.hasHadOtherChanges |= world.progress.hasGoneBack();
-            world.quorum.forgetAllButNames();
+            if (outcome.text().contains("their names are NOT reserved")) {
+                // No salvage can tell the names of keys whose rows and listing are both gone (docs/threat-model.md).
+                world.quorum.forget();
+            } else {
+                world.quorum.forgetAllButNames();
+            }
             world.moveTo(next);
             world.progress.disturb(keepsDamage ? ProgressCheck.Harm.CHANGED_ROWS : ProgressCheck.Harm.NONE);
         } else {

@@ -91,7 +91,7 @@ final class HonestPeople {
                     : first;
         });
         // The command has warned that nothing outside the store shows this change.
-        world.hasLostEvidence |= outcome.text().contains("not saved yet") && !world.setup.hasAnchor;
+        world.hasUnsavedChange |= outcome.text().contains("not saved yet") && !world.setup.hasAnchor;
         if (!outcome.isDone() && !outcome.isWaiting()) {
             world.say(outcome.toString());
         }

@@ -23,6 +23,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ferrohsm.core.backup.Lineage;
 import org.ferrohsm.core.backup.place.FolderPlace;
 import org.ferrohsm.crypto.object.KeyState;
 
@@ -366,6 +367,11 @@ final class KeyCheck {
         Path copy = world.newPath("half-copy");
         Folders.write(copy.resolve(FolderPlace.MARKER), "");
         files.subList(0, cut).forEach(file -> Folders.write(copy.resolve(file), Folders.read(world.place.path(file))));
+        files.subList(0, cut + 1).stream()
+                .map(file -> BackupDisk.chainOf(file) + "/" + Lineage.FILE)
+                .distinct()
+                .filter(file -> Files.exists(world.place.path(file)))
+                .forEach(file -> Folders.write(copy.resolve(file), Folders.read(world.place.path(file))));
         Path last = copy.resolve(files.get(cut));
         byte[] whole = Folders.read(world.place.path(files.get(cut)));
         Path partial = Folders.write(

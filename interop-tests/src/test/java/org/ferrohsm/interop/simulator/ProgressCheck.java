@@ -70,6 +70,14 @@ final class ProgressCheck {
         harm = Harm.NONE;
     }
 
+    /** A backup has the damaged entries that the token can do without, so a restore can bring them along. A salvage leaves them out. */
+    void noteRestoredDamage() {
+        if (hadChangedRows
+                && world.truth.errors().stream().anyMatch(error -> error.contains("some keys or tasks fail"))) {
+            disturb(Harm.CHANGED_ROWS);
+        }
+    }
+
     /** No change of the policy or the people may leave a group with too few. */
     void requireEnoughPeople() {
         for (JsonNode terms : world.token
@@ -118,6 +126,7 @@ final class ProgressCheck {
         isSettled = true;
         world.hasLostEvidence &=
                 harm != Harm.NONE || world.place.hasBadFile("") || world.played.contains("anchor-damaged");
+        world.hasUnsavedChange &= harm != Harm.NONE;
         world.workload.repeatAll();
         world.workload.reopenAll();
         return Outcome.DONE;

@@ -60,6 +60,9 @@ final class World implements AutoCloseable {
     /** Whether the place or the anchor has had a fault, so that it may not show what a store has lost. */
     boolean hasLostEvidence;
 
+    /** Whether a command has warned that no place has its change, and there is no anchor. */
+    boolean hasUnsavedChange;
+
     /** Whether a copy or a replaced machine may have changed something. */
     boolean hasHadOtherChanges;
 

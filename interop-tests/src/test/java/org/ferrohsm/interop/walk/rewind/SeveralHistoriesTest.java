@@ -188,7 +188,7 @@ class SeveralHistoriesTest extends WithSnapshots {
             node.run("audit prune {}", newFile()).succeeded();
         });
         node.asUser("key suspend other").succeeded();
-        assertFalse(resume("--dry-run").text().contains("its removals"));
+        assertFalse(resume("--dry-run").succeeded().text().contains("its removals"));
     }
 
     @Test
