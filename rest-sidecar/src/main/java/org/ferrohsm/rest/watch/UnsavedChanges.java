@@ -12,8 +12,11 @@ import org.ferrohsm.rest.http.Router;
 
 /** Tells callers that a stop is in force although no place of {@code backup.to} has it yet. */
 public record UnsavedChanges(StoreOperations store, Log log) {
-    /** How the routes end that suspend, retire, deny or destroy, besides those with the method DELETE. */
+    /** How the routes end that suspend, retire, deny or destroy, besides those of {@link #METHODS}. */
     private static final List<String> STOPS = List.of("/state", "/suspend", "/votes", "/trim");
+
+    /** A PATCH can give a key the tags that bring it under a rule. */
+    private static final List<String> METHODS = List.of("DELETE", "PATCH");
 
     /** To be called after the change. */
     public Optional<String> warning() {
@@ -34,7 +37,7 @@ public record UnsavedChanges(StoreOperations store, Log log) {
         boolean stops = !route.method().equals("GET")
                 && reply.status() < 300
                 && reply.status() != 202
-                && (route.method().equals("DELETE") || STOPS.stream().anyMatch(route.path()::endsWith));
+                && (METHODS.contains(route.method()) || STOPS.stream().anyMatch(route.path()::endsWith));
         return stops ? warning().map(reply::warning).orElse(reply) : reply;
     }
 }

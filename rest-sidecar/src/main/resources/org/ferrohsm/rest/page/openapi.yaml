@@ -7,7 +7,7 @@ info:
   description: >-
     Keys, JWT issuers and approvals. The credential selects the token. A client certificate can take the place of the API token.
     Vault's transit routes, below /v1, are described in docs/reference/vault.md.
-    Any call that suspends, retires, denies or deletes can return the header FerroHSM-Warning, if its change is in force but not saved yet.
+    Any call that suspends, retires, edits, denies or deletes can return the header FerroHSM-Warning, if its change is in force but not saved yet.
   license: {name: Apache-2.0}
 servers:
   - url: /

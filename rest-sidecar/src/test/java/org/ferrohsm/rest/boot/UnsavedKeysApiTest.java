@@ -32,7 +32,15 @@ class UnsavedKeysApiTest {
                         "backup.wait",
                         "2"))) {
             Web app = site.client(
-                    "app", "*", Right.CREATE, Right.SIGN, Right.ENCRYPT, Right.ROTATE, Right.SUSPEND, Right.MONITOR);
+                    "app",
+                    "*",
+                    Right.CREATE,
+                    Right.SIGN,
+                    Right.ENCRYPT,
+                    Right.ROTATE,
+                    Right.SUSPEND,
+                    Right.EDIT,
+                    Right.MONITOR);
             save(site);
             app.create("signer", "ed25519");
             app.create("data", "aes:256");
@@ -55,6 +63,10 @@ class UnsavedKeysApiTest {
                     .text("data/ciphertext")
                     .startsWith("vault:v1:"));
             assertTrue(app.post("keys/signer/state", "{'action':'suspend'}")
+                    .header("FerroHSM-Warning")
+                    .contains("not saved yet"));
+            assertTrue(app.json("PATCH", "keys/data", "{'tags':[]}")
+                    .expect(204)
                     .header("FerroHSM-Warning")
                     .contains("not saved yet"));
             app.post("keys/signer/sign", SIGN).problem(422, "key-suspended");
