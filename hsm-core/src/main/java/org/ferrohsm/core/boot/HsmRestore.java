@@ -95,7 +95,7 @@ public final class HsmRestore {
             PlaceReader reader = new PlaceReader(place, seals, folder.path(), progress);
             PlaceReader.Chosen chosen = reader.fetch(selection);
             try (OpenChain chain = new OpenChain(chosen.copy(), seals)) {
-                ChainSource source = new ChainSource(chosen.copy(), chain, reader.recordsInPlace());
+                ChainSource source = new ChainSource(chosen.copy(), chain, chosen.recordsInPlace());
                 NewLog.Begun begun = newLog().begin(chain::keys, seals, source);
                 Restored restored = new Restored(
                         chosen.copy().manifest(), begun.oldLog(), begun.oldRecords(), begun.newKey(), begun.accounts());

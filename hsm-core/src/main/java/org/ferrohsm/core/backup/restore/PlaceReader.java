@@ -39,6 +39,7 @@ public final class PlaceReader {
      *
      * @param leftOut what is wrong with the files that {@link Selection#lastGood} has left out
      * @param lastInPlace the last record that the place claims to have
+     * @param recordsInPlace how many records of the chosen log the place claims to have, in any of its histories
      * @param warnings why the place may have more, or the copy more than was asked for
      * @param later empty until {@link #withLater} has read them
      */
@@ -46,6 +47,7 @@ public final class PlaceReader {
             ChainCopy copy,
             List<String> leftOut,
             long lastInPlace,
+            long recordsInPlace,
             List<String> warnings,
             Optional<LaterChanges> later) {}
 
@@ -57,8 +59,6 @@ public final class PlaceReader {
 
     /** The chains whose changes the chosen one has taken or set aside. */
     private Set<String> settled = Set.of();
-
-    private long recordsInPlace;
 
     /** The copies are written to {@code scratch}, which the caller deletes. */
     public PlaceReader(Place place, SealKeySource seals, Path scratch, Progress progress) {
@@ -87,13 +87,7 @@ public final class PlaceReader {
                         ? e
                         : e.fault().because(e.getMessage() + ". Also, " + severalLogs(named), e);
             }
-            Chosen chosen = all.size() == 1 ? best : onlyHistory(all, named, best, selection);
-            UUID log = chosen.copy.manifest().record().log();
-            long last = lastClaimed(all.stream()
-                    .filter(chain -> chain.first().log().equals(log))
-                    .toList());
-            recordsInPlace = Math.max(last, chosen.lastInPlace) + 1;
-            return chosen;
+            return all.size() == 1 ? best : onlyHistory(all, named, best, selection);
         } catch (PlaceException e) {
             Fault fault = e.kind() == PlaceException.Kind.NOT_SET_UP ? Fault.ARGUMENTS_BAD : Fault.DEVICE_ERROR;
             throw fault.because(String.valueOf(e.getMessage()), e);
@@ -102,17 +96,13 @@ public final class PlaceReader {
         }
     }
 
-    /** After {@link #fetch}, how many records of the chosen log the place claims to have, in any of its histories. */
-    public long recordsInPlace() {
-        return recordsInPlace;
-    }
-
     private Chosen choose(List<ListedChain> among, Selection selection) throws IOException {
         List<ListedChain> chains = oldestFirst(among);
         List<String> leftOut = new ArrayList<>();
         ChainCopy best = furthest(chains, selection, leftOut);
         long last = Math.max(best.last().number(), lastClaimed(chains));
-        return new Chosen(best, leftOut, last, warnings(chains, best, selection.until(), leftOut), Optional.empty());
+        return new Chosen(
+                best, leftOut, last, last + 1, warnings(chains, best, selection.until(), leftOut), Optional.empty());
     }
 
     private List<String> warnings(List<ListedChain> chains, ChainCopy best, Until until, List<String> leftOut)
@@ -166,7 +156,7 @@ public final class PlaceReader {
             later.noteUnread(String.valueOf(e.getMessage()));
         }
         long last = Math.max(chosen.lastInPlace(), later.last());
-        return new Chosen(copy, chosen.leftOut(), last, chosen.warnings(), Optional.of(later));
+        return new Chosen(copy, chosen.leftOut(), last, chosen.recordsInPlace(), chosen.warnings(), Optional.of(later));
     }
 
     /** What the place has from the record {@code first} on, of a log that was restored from elsewhere. */
@@ -369,7 +359,7 @@ public final class PlaceReader {
             throw Fault.ARGUMENTS_BAD.because(severalLogs(named));
         }
         if (rivals.among(named).isEmpty()) {
-            return warned(longest, rivals);
+            return beside(all, longest, rivals);
         }
         String own = "written by the node " + longest.copy.manifest().record().node() + " until "
                 + longest.copy.last().time();
@@ -383,7 +373,7 @@ public final class PlaceReader {
                         selection);
                 Rivals its = rivals(all, other.copy);
                 if (its.among(named).isEmpty() && its.accounted().contains(longest.copy.name())) {
-                    return warned(other, its);
+                    return beside(all, other, its);
                 }
                 own = its.open().getOrDefault(longest.copy.name(), own);
             } catch (HsmException e) {
@@ -409,13 +399,23 @@ public final class PlaceReader {
         });
     }
 
-    private Chosen warned(Chosen chosen, Rivals rivals) {
+    /** Adds what the place's other chains mean for the chosen one. */
+    private Chosen beside(List<ListedChain> all, Chosen chosen, Rivals rivals) throws IOException {
+        UUID log = chosen.copy.manifest().record().log();
+        long last = lastClaimed(
+                all.stream().filter(chain -> chain.first().log().equals(log)).toList());
         List<String> warnings = new ArrayList<>(chosen.warnings);
         settled = rivals.settled();
         warnings.addAll(rivals.passedOver());
         rivals.open()
                 .forEach((name, what) -> warnings.add(
                         "the chain " + name + " has another history (" + what + "), which is not restored"));
-        return new Chosen(chosen.copy, chosen.leftOut, chosen.lastInPlace, warnings, chosen.later);
+        return new Chosen(
+                chosen.copy,
+                chosen.leftOut,
+                chosen.lastInPlace,
+                Math.max(last + 1, chosen.recordsInPlace),
+                warnings,
+                chosen.later);
     }
 }
