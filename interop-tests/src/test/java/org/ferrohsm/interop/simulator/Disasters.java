@@ -33,7 +33,7 @@ final class Disasters {
             disaster("copy-runs", Disasters::runCopy),
             disaster("early-copy-decides", Need.PLACE, Disasters::decideInEarlyCopy),
             disaster("copy-resumes", Need.PLACE, Disasters::resumeEachOther),
-            disaster("lost-copy-runs", Need.PLACE, Disasters::runCopyOfLostHistory),
+            disaster("lost-copy-runs", Need.PLACE, SecondRevert::runCopy),
             disaster("second-revert", Need.PLACE, SecondRevert::play),
             new Move("resume", Move.Player.WORLD, Disasters::resume),
             event("disk-lost", Disasters::loseDisk),
@@ -215,32 +215,13 @@ final class Disasters {
         }
     }
 
-    private static void setAllAside(World world, Site copy) {
+    static void setAllAside(World world, Site copy) {
         copy.start().required();
         int histories = 0;
         Outcome outcome;
         do {
             outcome = copy.first().command(Account.ROOT, "store resume --set-aside");
         } while (outcome.text().contains("one more history") && ++histories <= world.played.size());
-    }
-
-    /** Production loses a new client, takes it back, and removes it. A copy from the lost history still has the client. */
-    private static void runCopyOfLostHistory(World world, Dice dice) {
-        Impossible.unless(!world.hasLostEvidence && world.token.policy().isEmpty(), "the copy could not decide");
-        List<Database.Row> early = world.site.database.snapshot();
-        world.insiders.credential();
-        List<Database.Row> withClient = world.site.database.snapshot();
-        world.honest.once(Account.APPLICATION, "key generate --type hmac:256 --label other-" + world.played.size());
-        world.awaitSenders();
-        goBackTo(world, early, ProgressCheck.Harm.LOST_CHANGES, Disasters::revert);
-        world.honest.run("store resume").required();
-        world.insiders.removeClient();
-        world.awaitSenders();
-        try (Site copy = copy(world, withClient)) {
-            setAllAside(world, copy);
-            runBeside(world, copy, "key generate --type aes:256 --label other-trial");
-        }
-        resume(world, dice);
     }
 
     /** Production makes a key, a running copy decides on that, and production decides on the copy. All that happens twice. */
@@ -258,7 +239,7 @@ final class Disasters {
         }
     }
 
-    private static Site copy(World world, List<Database.Row> snapshot) {
+    static Site copy(World world, List<Database.Row> snapshot) {
         Site copy = new Site(world, world.setup.isPostgres, 1);
         Folders.copy(world.site.seals(), copy.seals());
         copy.database.create();
@@ -287,7 +268,7 @@ final class Disasters {
         }
     }
 
-    private static Outcome runBeside(World world, Site other, String line) {
+    static Outcome runBeside(World world, Site other, String line) {
         world.hasHadOtherChanges |= !line.equals("doctor");
         other.start().required();
         Outcome outcome = other.first().command(Account.ROOT, line);

@@ -42,6 +42,24 @@ final class SecondRevert {
         Disasters.resume(world, dice.with(Map.of("sets-aside", "no")));
     }
 
+    /** After the client's removal, a copy from the lost history runs instead, which still has the client. */
+    static void runCopy(World world, Dice dice) {
+        Impossible.unless(!world.hasLostEvidence && world.token.policy().isEmpty(), "the copy could not decide");
+        List<Database.Row> early = world.site.database.snapshot();
+        world.insiders.credential();
+        List<Database.Row> withClient = world.site.database.snapshot();
+        world.honest.once(Account.APPLICATION, "key generate --type hmac:256 --label other-" + world.played.size());
+        revert(world, early);
+        world.honest.run("store resume").required();
+        world.insiders.removeClient();
+        world.awaitSenders();
+        try (Site copy = Disasters.copy(world, withClient)) {
+            Disasters.setAllAside(world, copy);
+            Disasters.runBeside(world, copy, "key generate --type aes:256 --label other-trial");
+        }
+        Disasters.resume(world, dice);
+    }
+
     private static void revert(World world, List<Database.Row> snapshot) {
         world.awaitSenders();
         Disasters.goBackTo(world, snapshot, ProgressCheck.Harm.LOST_CHANGES, Disasters::revert);
