@@ -261,7 +261,8 @@ final class CheckpointCheck {
                         Damage.CHECKPOINT_MISMATCH,
                         suspect.covered,
                         "the checkpoint of " + arrival.size() + " records in " + name
-                                + " does not match: this record or a later one was rewritten" + unexcused);
+                                + " does not match: this record or a later one was rewritten, or an older log was put back and has grown since"
+                                + unexcused);
             }
         }
 

@@ -109,7 +109,7 @@ public final class Resumption {
             throw Fault.FUNCTION_REJECTED.because(
                     "the other history has changed the policy or the approvers, so dropping any of it also needs "
                             + quorum
-                            + " of its own, and those who have approved are not enough there: end the request with `ferrohsm approval revoke`, ask again, and have people approve who count in both, or take that history (docs/runbooks/history.md)");
+                            + " of its own, and those who have approved are not enough there: end the request with `ferrohsm approval revoke`, ask again, and have people approve who count in both, or take that history if it can be taken whole, or else restore it (docs/runbooks/history.md)");
         }
     }
 

@@ -68,7 +68,7 @@ public record Divergence(List<Explained> explained, List<Trace> unknown, List<St
                         + ": an older copy of the store has been put back, or two copies are in use";
             case REPLACED ->
                 "the store that a restore has replaced by this one has made changes since, on " + branch.writer()
-                        + ": switch that machine off";
+                        + ": switch that machine off if it still runs";
             case REPLACEMENT ->
                 "a restore has replaced this store by another, which has run on " + branch.writer()
                         + ": switch this machine off, unless that was only a test";

@@ -99,7 +99,10 @@ final class TokenPlan {
             }
         } else if (has(AuditAction.TOKEN_INIT)
                 || !parts.describe().apply(theirs).initialisation().equals(description.initialisation())) {
-            obstacles.add("one of the histories has initialised it again, which erases its keys");
+            obstacles.add(
+                    comparison.isComplete() || !has(AuditAction.TOKEN_INIT)
+                            ? "one of the histories has initialised it again, which erases its keys"
+                            : "the other history's records include its initialisation, and do not show where the two part");
         } else {
             planRows(
                     sides,
