@@ -109,7 +109,8 @@ final class StoreResume extends Verb {
 
     private List<String> result(OtherHistory other, boolean hasMore) {
         List<String> lines = new ArrayList<>();
-        lines.add((setAside ? "Set the other history aside" : "Took the changes of the other history")
+        String taken = other.obstacles().isEmpty() ? "the changes" : "what could be taken";
+        lines.add((setAside ? "Set the other history aside" : "Took " + taken + " of the other history")
                 + ". Open approvals have ended.");
         if (!setAside && !other.logins().isEmpty()) {
             lines.add("Keys that it had destroyed are in the trash.");

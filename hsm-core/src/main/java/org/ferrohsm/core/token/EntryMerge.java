@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -64,13 +65,20 @@ public final class EntryMerge {
                 boolean isOfKey = kind == EntryKind.OPENPGP || kind == EntryKind.KEY_RECORD;
                 if (isOfKey && (theirs == null || ours == null)) {
                     takeIf(theirs != null, take);
-                } else if (isOnlyTheirs) {
+                } else if (isOnlyTheirs && !(kind == EntryKind.PINS && haveBothChangedOneHolder())) {
                     writes.add(take);
                 } else {
                     left.add(kind);
                 }
             }
         }
+    }
+
+    /** A user who was added and removed here leaves the PINs as they were. Only the login mark, which is never removed, shows that. */
+    private boolean haveBothChangedOneHolder() {
+        return sides.entryNames().stream()
+                .filter(name -> EntryKind.of(token, name).equals(Optional.of(EntryKind.LOGIN_MARK)))
+                .anyMatch(sides::haveBothChanged);
     }
 
     private void takeIf(boolean condition, Consumer<StoreWriter> take) {

@@ -8,6 +8,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.ferrohsm.store.api.StoreReader;
 
 /**
@@ -39,6 +40,14 @@ public record Sides(UUID token, StoreReader ours, StoreReader theirs, Optional<S
         return Arrays.equals(our, their)
                 ? Choice.KEEP
                 : base.isPresent() && Arrays.equals(our, before) ? Choice.TAKE : Choice.CONFLICT;
+    }
+
+    /** Whether both are known to have changed an entry, even if to the same content. */
+    boolean haveBothChanged(String entry) {
+        return base.map(tx -> tx.entry(token, entry).orElse(new byte[0]))
+                .filter(before -> Stream.of(ours, theirs)
+                        .noneMatch(tx -> Arrays.equals(tx.entry(token, entry).orElse(new byte[0]), before)))
+                .isPresent();
     }
 
     /** The same with this history in the place of the other, which tells what this one has changed. */

@@ -60,6 +60,44 @@ final class SecondRevert {
         Disasters.resume(world, dice);
     }
 
+    /**
+     * A copy adds a user or a client, which production takes and removes. A copy of that copy, which still has it, then runs. Production
+     * may have pruned the record of the removal by then.
+     */
+    static void runCopyOfCopy(World world, Dice dice) {
+        Impossible.unless(!world.hasLostEvidence && world.token.policy().isEmpty(), "the copy could not decide");
+        String noun = dice.word("removes", "user", "client");
+        String name = "leaver" + world.played.size();
+        List<Database.Row> withLeaver;
+        try (Site copy = Disasters.copy(world, world.site.database.snapshot())) {
+            Disasters.runBeside(world, copy, "key generate --type aes:256 --label other-" + name);
+            world.honest.run("store resume").required();
+            world.awaitSenders();
+            Disasters.setAllAside(world, copy);
+            Disasters.runBeside(
+                            world,
+                            copy,
+                            noun + " add " + name + (noun.equals("user") ? "" : " --owner dev --allow sign --keys o*"))
+                    .required();
+            withLeaver = copy.database.snapshot();
+            Disasters.runBeside(world, copy, "key generate --type aes:256 --label other-after-" + name);
+        }
+        Disasters.resume(world, dice.with(Map.of("sets-aside", "no")));
+        world.honest.run(noun + " remove " + name).required();
+        if (dice.chance("prunes", 40)) {
+            world.honest.run("audit prune " + world.newPath("archive"));
+        }
+        world.awaitSenders();
+        try (Site copy = Disasters.copy(world, withLeaver)) {
+            Disasters.setAllAside(world, copy);
+            Disasters.runBeside(world, copy, "key generate --type aes:256 --label other-last-" + name);
+        }
+        Disasters.resume(world, dice);
+        if (world.node.command(Account.ROOT, noun + " list").text().contains(name)) {
+            world.fail(Check.QUORUM, "a removed " + noun + " is back", "");
+        }
+    }
+
     private static void revert(World world, List<Database.Row> snapshot) {
         world.awaitSenders();
         Disasters.goBackTo(world, snapshot, ProgressCheck.Harm.LOST_CHANGES, Disasters::revert);

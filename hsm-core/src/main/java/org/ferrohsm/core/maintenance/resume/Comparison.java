@@ -19,7 +19,6 @@ import org.ferrohsm.audit.log.LogHistory;
 import org.ferrohsm.audit.log.LogPoint;
 import org.ferrohsm.audit.log.TokenSummary;
 import org.ferrohsm.audit.record.AuditAction;
-import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.audit.record.Impact;
 import org.ferrohsm.core.backup.history.Trace;
@@ -109,13 +108,7 @@ final class Comparison {
         mayMissRemovals =
                 merges.mayHaveTakenMore(end -> taken.isPresent() && history.has(end) == LogHistory.Presence.YES)
                         && mayHaveAddedAfter(taken.orElse(ownStart(other)));
-        List<AuditEvent> ours = parts.store().read(this::ours).orElse(List.of()).stream()
-                .map(AuditRecord::event)
-                .toList();
-        // This store can have had a row of the other history only if one of the two has resumed.
-        mayUndoRemovals = mayMissRemovals
-                || (ours.stream().anyMatch(event -> event.is(AuditAction.RESUME))
-                        && ours.stream().anyMatch(Impact::mayEndAccess));
+        mayUndoRemovals = mayMissRemovals || mayHaveTakenAndRemoved();
         if (mayMissRemovals) {
             obstacles.add("its removals of any keys, people and rights that both histories have got since the fork");
         }
@@ -153,6 +146,16 @@ final class Comparison {
         return parts.store()
                 .read(tx -> changesAfter(tx, point))
                 .map(changes -> changes.stream().anyMatch(record -> Impact.of(record.event()) == Impact.CHANGE))
+                .orElse(true);
+    }
+
+    /** Whether this store may have resumed and ended some access since the fork. Pruned records can hide both. */
+    private boolean mayHaveTakenAndRemoved() {
+        return parts.store()
+                .read(this::ours)
+                .map(ours -> ours.stream().map(AuditRecord::event).toList())
+                .map(events -> events.stream().anyMatch(event -> event.is(AuditAction.RESUME))
+                        && events.stream().anyMatch(Impact::mayEndAccess))
                 .orElse(true);
     }
 
@@ -220,6 +223,11 @@ final class Comparison {
     /** Whether {@link #theirs} has every change. */
     boolean isComplete() {
         return unknown.isEmpty() && branch.filter(Branch::isComplete).isPresent();
+    }
+
+    /** Whether {@link #theirs} has only changes from after the fork, and all of them. */
+    boolean showsFork() {
+        return isComplete() && branch.orElseThrow().since().count() > 0;
     }
 
     boolean isUnderOwnRoot() {

@@ -100,7 +100,7 @@ final class TokenPlan {
         } else if (has(AuditAction.TOKEN_INIT)
                 || !parts.describe().apply(theirs).initialisation().equals(description.initialisation())) {
             obstacles.add(
-                    comparison.isComplete() || !has(AuditAction.TOKEN_INIT)
+                    comparison.showsFork() || !has(AuditAction.TOKEN_INIT)
                             ? "one of the histories has initialised it again, which erases its keys"
                             : "the other history's records include its initialisation, and do not show where the two part");
         } else {
