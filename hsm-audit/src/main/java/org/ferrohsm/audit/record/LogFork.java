@@ -30,6 +30,11 @@ public record LogFork(UUID log, long from, long end, String head, Outcome outcom
         /** {@code store resume} has set it aside. */
         ASIDE;
 
+        /** Whether changes of the other history may have been left behind. */
+        public boolean setsAside() {
+            return this == ASIDE || this == PARTLY;
+        }
+
         /** For people, as a clause about the other history. */
         public String reason() {
             return switch (this) {

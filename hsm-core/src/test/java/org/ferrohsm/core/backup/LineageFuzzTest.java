@@ -40,7 +40,9 @@ public class LineageFuzzTest {
                 point(9),
                 point(8).bytes(),
                 Optional.of(new RestoredFrom(new UUID(0, 2), point(7), 500, 8)),
-                List.of(new ChainEnd("log/first", 3, point(5), true), new ChainEnd("log/second", 4, point(6), false)));
+                List.of(
+                        new ChainEnd("log/first", 3, point(5), ChainEnd.Kind.OWN),
+                        new ChainEnd("log/second", 4, point(6), ChainEnd.Kind.OTHER)));
         byte[] golden = Files.readAllBytes(GOLDEN);
         assertArrayEquals(golden, lineage.seal(FixedRoot.KEY));
         assertArrayEquals(

@@ -34,6 +34,7 @@ final class Disasters {
             disaster("early-copy-decides", Need.PLACE, Disasters::decideInEarlyCopy),
             disaster("copy-resumes", Need.PLACE, Disasters::resumeEachOther),
             disaster("lost-copy-runs", Need.PLACE, SecondRevert::runCopy),
+            disaster("copy-of-copy-runs", Need.PLACE, SecondRevert::runCopyOfCopy),
             disaster("second-revert", Need.PLACE, SecondRevert::play),
             new Move("resume", Move.Player.WORLD, Disasters::resume),
             event("disk-lost", Disasters::loseDisk),
@@ -49,6 +50,7 @@ final class Disasters {
                     Need.PLACE,
                     (world, dice) -> place(world).refuseDeletion(true)),
             disaster("place-damaged", Need.PLACE, Disasters::damagePlace),
+            disaster("settled-chain-damaged", Need.PLACE, Disasters::damageSettledChain),
             disaster(
                     "place-unreadable",
                     Need.PLACE,
@@ -414,6 +416,31 @@ final class Disasters {
         String file = PlaceDamage.anyFile(world, dice);
         PlaceDamage.apply(world, place(world).volume.disk(), file, dice);
         world.place.markDamaged(file);
+    }
+
+    /** Production loses two keys and decides on that history. Damage to one of its files must not ask for the decision again. */
+    private static void damageSettledChain(World world, Dice dice) {
+        Impossible.unless(!world.hasLostEvidence, "the place may lack records");
+        List<Database.Row> earlier = world.site.database.snapshot();
+        for (String label : List.of("other-first", "other-second")) {
+            world.honest
+                    .once(Account.APPLICATION, "key generate --type aes:256 --label " + label + world.played.size())
+                    .required();
+            world.awaitSenders();
+        }
+        List<String> chains = world.place.chainsOf(world.site);
+        Impossible.unless(!chains.isEmpty(), "the place has no chain of production");
+        goBackTo(world, earlier, ProgressCheck.Harm.LOST_CHANGES, Disasters::revert);
+        resume(world, dice).required();
+        String file = PlaceDamage.fileOf(world, chains.get(chains.size() - 1), dice);
+        PlaceDamage.apply(world, place(world).volume.disk(), file, dice);
+        world.place.markDamaged(file);
+        // A process remembers the files that it has read.
+        restart(world).required();
+        Outcome shown = world.node.command(Account.ROOT, "store resume --dry-run");
+        if (shown.text().contains("in the chain " + BackupDisk.chainOf(file))) {
+            world.fail(Check.PROGRESS, "a damaged file reopens a settled history", shown.text());
+        }
     }
 
     private static void damageAnchor(World world, Dice dice) {

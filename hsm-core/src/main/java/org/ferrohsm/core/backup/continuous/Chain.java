@@ -61,7 +61,7 @@ record Chain(Start start, End end) implements StateEntries.Encodable {
                 start.file.log() + "/" + start.file.chain(),
                 end.number,
                 new LogPoint(end.records, end.leaf.hex()),
-                true);
+                ChainEnd.Kind.OWN);
     }
 
     boolean isSame(Chain other) {

@@ -88,6 +88,11 @@ record Settled(
                 copies);
     }
 
+    /** The lineages of later chains repeat these marks, so a restore sees them after the records LOG_FORK have been pruned. */
+    Settled withSetAside(List<ChainEnd> ends) {
+        return with(head, origin, ends.stream().map(ChainEnd::setAside).toList(), any -> true, List.of());
+    }
+
     Settled with(Fork fork, Optional<UUID> copy) {
         return new Settled(
                 head,

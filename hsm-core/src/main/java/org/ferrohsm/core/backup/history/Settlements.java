@@ -67,6 +67,9 @@ record Settlements(
                                 branch.filter(open -> open.relation() == Baseline.Relation.REPLACEMENT)
                                         .map(Branch::log));
                     }
+                    if (outcome.setsAside()) {
+                        after = after.withSetAside(branch.map(Branch::chains).orElse(List.of()));
+                    }
                     rows.save(tx, loaded, accounting(after, history.head(tx), settled, unknown));
                 }));
     }

@@ -196,7 +196,7 @@ public final class HistoryReader {
                 && baseline.hasPassedOver(
                         relation, log, chain.claimedRecords(), chain.lastTime().toEpochMilli())) {
             // It is not opened, because its root key may be long gone.
-            found.own.add(new ChainEnd(chain.name(), chain.lastNumber(), LogPoint.START, true));
+            found.own.add(new ChainEnd(chain.name(), chain.lastNumber(), LogPoint.START, ChainEnd.Kind.OWN));
             return;
         }
         Optional<Lineage> lineage = ChainRecords.lineage(place, chain.name(), keys.get());
@@ -205,7 +205,8 @@ public final class HistoryReader {
                 end -> Optional.ofNullable(baseline.known().get(end.chain()))
                         .filter(other -> !other.isOwn() && other.number() <= end.number())
                         .isPresent();
-        boolean isOfOther = passesOther.test(new ChainEnd(chain.name(), chain.lastNumber(), LogPoint.START, false))
+        ChainEnd listedEnd = new ChainEnd(chain.name(), chain.lastNumber(), LogPoint.START, ChainEnd.Kind.OTHER);
+        boolean isOfOther = passesOther.test(listedEnd)
                 || lineage.stream()
                         .flatMap(known -> known.earlier().stream())
                         .filter(ChainEnd::isOwn)
@@ -224,20 +225,28 @@ public final class HistoryReader {
         List<String> problems = new ArrayList<>();
         NavigableMap<Long, Stretch> files = reader.readBack(
                 chain, endsShared, isPassedOver.or(file -> isEnough(presence.apply(file.start()))), problems);
-        if (!problems.isEmpty()) {
-            found.damaged.add(chain.name());
-        }
         if (files.isEmpty()) {
             lineage.ifPresent(known -> files.put(0L, Stretch.empty(known.head(), known.node(), known.millis())));
         }
         if (files.isEmpty() || files.lastKey() < chain.lastNumber()) {
             found.doubts.put(chain.name(), problems.get(0));
         }
+        boolean lacksSettledEnd = Optional.ofNullable(baseline.known().get(chain.name()))
+                .filter(settled -> !settled.isOwn() && files.ceilingKey(settled.number()) == null)
+                .isPresent();
+        if (!problems.isEmpty() || lacksSettledEnd) {
+            found.damaged.add(chain.name());
+        }
+        if (lacksSettledEnd) {
+            // All that is left of it has been decided on, although no record shows that any more.
+            return;
+        }
         Stretch last = files.isEmpty() ? null : files.lastEntry().getValue();
         if (last == null || endsShared.test(last)) {
             others.remove(chain.name());
             Optional.ofNullable(last)
-                    .ifPresent(end -> found.own.add(new ChainEnd(chain.name(), files.lastKey(), end.end(), true)));
+                    .ifPresent(end ->
+                            found.own.add(new ChainEnd(chain.name(), files.lastKey(), end.end(), ChainEnd.Kind.OWN)));
         } else if (presence.apply(last.end()) == LogHistory.Presence.ARCHIVED) {
             if (!baseline.settled().contains(last.end())) {
                 found.doubts.put(
@@ -262,7 +271,7 @@ public final class HistoryReader {
                             log,
                             relation,
                             place.name(),
-                            List.of(new ChainEnd(chain.name(), files.lastKey(), all.end(), false)),
+                            List.of(new ChainEnd(chain.name(), files.lastKey(), all.end(), ChainEnd.Kind.OTHER)),
                             from,
                             from,
                             List.of(fork.isPresent() ? all.after(from.count()) : all),

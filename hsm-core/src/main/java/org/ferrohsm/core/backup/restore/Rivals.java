@@ -89,7 +89,8 @@ record Rivals(
             found.branches().stream()
                     .filter(branch -> branch.isOpen() && !continues(branch, log))
                     .forEach(branch -> rivals.open.put(branch.chains().get(0).chain(), describe(branch)));
-            if (log.start().count() > 0 || forks.stream().anyMatch(Rivals::drops)) {
+            List<LogPoint> setAside = setAside(forks, baseline);
+            if (!setAside.isEmpty()) {
                 rivals.addPossibleOwnersOfTokens(found, baseline, tokens);
             }
             for (Map.Entry<String, String> doubt : found.doubts().entrySet()) {
@@ -113,13 +114,23 @@ record Rivals(
                     rivals.passedOver.add("nothing shows whether the chain " + name + " has other keys: " + why);
                 }
             }
-            setAside(forks, found.branches()).ifPresent(rivals.passedOver::add);
+            if (!setAside.isEmpty()) {
+                rivals.passedOver.add(warning(setAside, found.branches()));
+            }
             return rivals;
         }
     }
 
-    private static boolean drops(LogFork fork) {
-        return fork.outcome() == LogFork.Outcome.ASIDE || fork.outcome() == LogFork.Outcome.PARTLY;
+    /** The ends of the histories that were not taken whole. */
+    private static List<LogPoint> setAside(List<LogFork> forks, Baseline baseline) {
+        return Stream.concat(
+                        forks.stream()
+                                .filter(fork -> fork.outcome().setsAside())
+                                .map(fork -> new LogPoint(fork.end(), fork.head())),
+                        baseline.known().values().stream()
+                                .filter(end -> end.kind() == ChainEnd.Kind.SET_ASIDE)
+                                .map(ChainEnd::point))
+                .toList();
     }
 
     /**
@@ -137,28 +148,24 @@ record Rivals(
                         branch.chains().get(0).chain(),
                         describe(branch) + "; the other has decided on it, but lacks one of its tokens"));
         baseline.known().values().stream()
-                .filter(end -> !end.isOwn() && found.damaged().contains(end.chain()))
+                .filter(end ->
+                        end.kind() == ChainEnd.Kind.SET_ASIDE && found.damaged().contains(end.chain()))
                 .filter(end -> end.chain().startsWith(baseline.log().toString()))
                 .forEach(end -> open.putIfAbsent(
-                        end.chain(), "the other has decided on it, but a damaged file may hide further tokens"));
+                        end.chain(),
+                        "the other has decided on it, but a damaged or missing file may hide further tokens"));
     }
 
     /** The warning for histories that were not taken whole. It may be a copy that has decided so, and so it names their chains. */
-    private static Optional<String> setAside(List<LogFork> forks, List<Branch> branches) {
-        List<LogPoint> ends = forks.stream()
-                .filter(Rivals::drops)
-                .map(fork -> new LogPoint(fork.end(), fork.head()))
-                .toList();
+    private static String warning(List<LogPoint> ends, List<Branch> branches) {
         String chains = branches.stream()
                 .filter(branch -> ends.stream().anyMatch(branch::contains))
                 .limit(MOST_NAMED)
                 .map(branch -> ". To restore the one of " + branch.writer() + " instead, use --log "
                         + branch.chains().get(0).chain())
                 .collect(Collectors.joining());
-        return ends.isEmpty()
-                ? Optional.empty()
-                : Optional.of("this store has set another history aside, or a part of it, whose keys are not restored:"
-                        + " `ferrohsm backup show` lists those that the place has" + chains);
+        return "this store has set another history aside, or a part of it, whose keys are not restored:"
+                + " `ferrohsm backup show` lists those that the place has" + chains;
     }
 
     private static Baseline baseline(ChainCopy copy, Stretch log, Optional<Lineage> lineage, List<LogFork> forks) {
@@ -170,7 +177,8 @@ record Rivals(
                         : point.count() < log.start().count() ? LogHistory.Presence.ARCHIVED : LogHistory.Presence.NO,
                 lineage.flatMap(Lineage::origin),
                 ChainEnd.byChain(Stream.concat(
-                        earlier.stream(), Stream.of(new ChainEnd(copy.name(), copy.increments(), log.end(), true)))),
+                        earlier.stream(),
+                        Stream.of(new ChainEnd(copy.name(), copy.increments(), log.end(), ChainEnd.Kind.OWN)))),
                 Stream.concat(
                                 forks.stream().map(fork -> new LogPoint(fork.end(), fork.head())),
                                 earlier.stream().filter(end -> !end.isOwn()).map(ChainEnd::point))

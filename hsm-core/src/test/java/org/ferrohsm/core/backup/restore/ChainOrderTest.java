@@ -76,7 +76,7 @@ class ChainOrderTest {
 
     private void continues(ChainFile chain, Optional<RestoredFrom> origin, ChainFile... earlier) throws IOException {
         List<ChainEnd> ends = Stream.of(earlier)
-                .map(each -> new ChainEnd(name(each), 1, POINT, true))
+                .map(each -> new ChainEnd(name(each), 1, POINT, ChainEnd.Kind.OWN))
                 .toList();
         place.add(
                 chain.prefix() + Lineage.FILE,

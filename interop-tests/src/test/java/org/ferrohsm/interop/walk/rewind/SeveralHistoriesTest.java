@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.ferrohsm.interop.walk.Answer;
 import org.ferrohsm.interop.walk.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -181,6 +183,29 @@ class SeveralHistoriesTest extends WithSnapshots {
     }
 
     @Test
+    void a_removed_user_does_not_come_back_from_a_copy_of_a_history_that_was_taken() {
+        byte[] early = snapshot();
+        node.asOfficer("user add bob --new-pin env:NEXT").succeeded();
+        byte[] withBob = snapshot();
+        generate("later").succeeded();
+        revert(early);
+        resume("").succeeded();
+        node.asOfficer("user remove bob").succeeded();
+        save();
+        Node copy = copyOf(withBob);
+        assertSays("one more history", copy.run("store resume --set-aside"));
+        copy.run("store resume --set-aside").succeeded();
+        copy.asUser("key generate --type aes:256 --label staged").succeeded();
+        awaitPlace(copy);
+        copy.stop();
+
+        assertRefused("the PINs", resume(""));
+        resume("--partly").succeeded();
+        assertFalse(node.run("user list").succeeded().text().contains("bob"));
+        assertEquals(List.of("later", "old", "other", "staged"), labels(""));
+    }
+
+    @Test
     void a_suspension_while_people_decide_does_not_keep_a_pruned_history_from_being_taken() {
         lose(() -> {
             generate("lost").succeeded();
@@ -202,6 +227,80 @@ class SeveralHistoriesTest extends WithSnapshots {
         copy.stop();
 
         assertRefused("two histories", newMachine().run("backup restore {}", place));
+    }
+
+    @Test
+    void a_pruned_copy_still_shows_a_restore_that_it_has_set_a_history_aside() throws IOException {
+        byte[] early = snapshot();
+        int shared = increments().size();
+        node.asOfficer("token init --label later --pin env:PIN").succeeded();
+        halt();
+        List<Path> all = increments();
+        List<Path> later = all.subList(shared, all.size());
+        Node copy = copyOf(early);
+        copy.run("store resume --set-aside").succeeded();
+        pruneAndStop(copy);
+
+        for (Path file : later) {
+            Files.write(file, new byte[100]);
+        }
+        assertRefused("missing file may hide", newMachine().run("backup restore {}", place));
+        for (Path file : later) {
+            Files.delete(file);
+        }
+        Answer choice = newMachine().run("backup restore {}", place);
+        assertRefused("missing file may hide", choice);
+        String chain = choice.text().split("Choose with --log ", -1)[1].split(" ", -1)[0];
+        assertSays("has set another history aside", newMachine().run("backup restore {} --log {}", place, chain));
+    }
+
+    @Test
+    void a_damaged_file_of_a_history_that_was_taken_whole_does_not_stop_the_restore_of_a_pruned_store()
+            throws IOException {
+        byte[] snapshot = snapshot();
+        generate("lost").succeeded();
+        save();
+        List<Path> lost = increments();
+        revert(snapshot);
+        resume("").succeeded();
+        pruneAndStop(node);
+        Files.write(lost.get(lost.size() - 1), new byte[100]);
+
+        newMachine().run("backup restore {}", place).succeeded();
+    }
+
+    @Test
+    void a_history_stays_settled_if_its_last_file_is_damaged() throws IOException {
+        byte[] snapshot = snapshot();
+        generate("lost").succeeded();
+        generate("last").succeeded();
+        halt();
+        List<Path> lost = increments();
+        node.write("store.db", snapshot);
+        node.start();
+        resume("").succeeded();
+        Files.write(lost.get(lost.size() - 1), new byte[100]);
+
+        assertSettled();
+    }
+
+    private List<Path> increments() throws IOException {
+        try (Stream<Path> files = Files.walk(place)) {
+            return files.filter(file -> file.toString().endsWith(".increment"))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /** The newest chain then has no record of any decision. */
+    private void pruneAndStop(Node machine) {
+        awaitPlace(machine);
+        machine.run("audit prune {}", newFile()).succeeded();
+        // A rotation of the root key begins a new chain.
+        machine.run("seal rotate-root --yes").succeeded();
+        machine.asUser("key generate --type aes:256 --label last --token demo").succeeded();
+        awaitPlace(machine);
+        machine.stop();
     }
 
     private Node copyOf(byte[] snapshot) {
