@@ -3,6 +3,7 @@
 package org.ferrohsm.core.backup.restore;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -277,7 +278,7 @@ public final class PlaceReader {
                 }
                 leftOut.add(String.valueOf(e.getMessage()));
             } catch (HsmException e) {
-                throw e.fault() == Fault.GENERAL_ERROR && i > 0 ? withEarlierSeals(e, chains.get(i - 1)) : e;
+                throw e.fault() == Fault.GENERAL_ERROR ? withEarlierSeals(e, chain) : e;
             }
         }
         if (best != null) {
@@ -289,13 +290,27 @@ public final class PlaceReader {
                 : Fault.DATA_INVALID.because("nothing can be restored: " + String.join("; ", leftOut));
     }
 
-    private static HsmException withEarlierSeals(HsmException sealed, ListedChain earlier) {
-        return sealed.fault()
-                .because(
-                        sealed.getMessage()
-                                + ". If you only have an earlier seal, choose an earlier chain, such as --log "
-                                + earlier.name(),
-                        sealed);
+    /** Names the last chain before a sealed one that may have other seals, even if {@code --log} has ruled it out. */
+    private HsmException withEarlierSeals(HsmException sealed, ListedChain chain) throws IOException {
+        Optional<ByteBuffer> root = claimedRoot(chain);
+        String advice = "";
+        for (ListedChain earlier :
+                oldestFirst(ListedChain.all(place, chain.first().log() + "/"))) {
+            if (earlier.name().equals(chain.name())) {
+                break;
+            }
+            if (root.isEmpty() || !root.equals(claimedRoot(earlier))) {
+                advice = ". If you only have an earlier seal, choose an earlier chain, such as --log " + earlier.name();
+            }
+        }
+        return advice.isEmpty() ? sealed : sealed.fault().because(sealed.getMessage() + advice, sealed);
+    }
+
+    /** The digest of a chain's sealed root key; empty if it has no lineage. */
+    private Optional<ByteBuffer> claimedRoot(ListedChain chain) throws IOException {
+        return ChainRecords.lineageFile(place, chain.name())
+                .flatMap(Lineage::claimedBy)
+                .map(lineage -> ByteBuffer.wrap(lineage.root()));
     }
 
     private void leaveOut(String damage, ListedChain chain, ChainCopy copy, Selection selection, List<String> leftOut) {
