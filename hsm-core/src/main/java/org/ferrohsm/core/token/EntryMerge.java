@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -50,8 +49,15 @@ public final class EntryMerge {
             case KEY_BINDING ->
                 writes.add(tx -> bindings.merge(tx, sides.theirs(), token, id, isOnlyTheirs && !onlyRestricts));
             case ENCRYPTION_COUNT -> takeIf(Arrays.compareUnsigned(theirs, ours) > 0, take);
-            // Another mark only ends logins, and a job that both have run is this history's.
-            case LOGIN_MARK -> takeIf(theirs != null, take);
+            // Another mark only ends logins.
+            case LOGIN_MARK -> {
+                if (theirs != null && ours != null && !isOnlyTheirs) {
+                    writes.add(tx -> tx.putEntry(token, name, LoginMark.after(ours, theirs)));
+                } else {
+                    takeIf(theirs != null, take);
+                }
+            }
+            // A job that both have run is this history's.
             case JOBS, OPENPGP_EXPIRIES -> takeIf(isOnlyTheirs, take);
             case KEY_STATE_STAMP, OLD_COUNT -> {}
             case DESTROYED_KEY ->
@@ -77,7 +83,7 @@ public final class EntryMerge {
     /** A user who was added and removed here leaves the PINs as they were. Only the login mark, which is never removed, shows that. */
     private boolean haveBothChangedOneHolder() {
         return sides.entryNames().stream()
-                .filter(name -> EntryKind.of(token, name).equals(Optional.of(EntryKind.LOGIN_MARK)))
+                .filter(name -> LoginMark.isOfPin(token, name))
                 .anyMatch(sides::haveBothChanged);
     }
 

@@ -2,9 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.token;
 
+import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.util.Arrays;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.UUID;
+import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.entry.EntryKind;
@@ -28,6 +32,18 @@ public final class LoginMark {
         byte[] next = new byte[LENGTH];
         random.nextBytes(next);
         EntryKind.LOGIN_MARK.in(token, id(holder)).put(tx, next);
+    }
+
+    /** Whether an entry is the mark of somebody who can have a PIN. The logins of clients have a colon, and no user's name has one. */
+    static boolean isOfPin(UUID token, String entry) {
+        return EntryKind.of(token, entry).equals(Optional.of(EntryKind.LOGIN_MARK)) && !entry.contains(":");
+    }
+
+    /** The mark that follows two different ones. It equals neither, so a merge never returns to an earlier mark. */
+    static byte[] after(byte[] one, byte[] other) {
+        MessageDigest digest = HostJce.sha256();
+        digest.update(one);
+        return Arrays.copyOf(digest.digest(other), LENGTH);
     }
 
     static String name(Holder holder) {
