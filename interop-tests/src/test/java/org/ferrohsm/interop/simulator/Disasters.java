@@ -35,6 +35,8 @@ final class Disasters {
             disaster("copy-resumes", Need.PLACE, Disasters::resumeEachOther),
             disaster("lost-copy-runs", Need.PLACE, SecondRevert::runCopy),
             disaster("copy-of-copy-runs", Need.PLACE, SecondRevert::runCopyOfCopy),
+            disaster("removal-repeated", Need.PLACE, SecondRevert::repeatRemoval),
+            disaster("early-copy-prunes", Need.PLACE, Disasters::pruneInEarlyCopy),
             disaster("second-revert", Need.PLACE, SecondRevert::play),
             new Move("resume", Move.Player.WORLD, Disasters::resume),
             event("disk-lost", Disasters::loseDisk),
@@ -211,6 +213,31 @@ final class Disasters {
                 world.time.pass(Duration.ofHours(25));
                 runBeside(world, copy, "key generate --type aes:256 --label other-" + prunes);
             }
+        }
+        if (dice.chance("decides", 70)) {
+            resume(world, dice);
+        }
+    }
+
+    /** A snapshot from before the token runs without the place, and prunes beyond production's end. It then has nothing to decide. */
+    private static void pruneInEarlyCopy(World world, Dice dice) {
+        Impossible.unless(world.replaced.isEmpty(), "the early snapshot belongs to a replaced store");
+        long records = world.node.runtime().store().read(tx -> tx.lastAudit().orElse(0));
+        try (Site copy = copy(world, world.beforeToken)) {
+            String place = copy.settings.get("backup.to");
+            copy.settings.keySet().removeAll(List.of("backup.to", "audit.anchors"));
+            runBeside(world, copy, "token init --label decoy").required();
+            for (long keys = 0;
+                    copy.first().runtime().store().read(tx -> tx.lastAudit().orElse(0)) <= records + 10;
+                    keys++) {
+                copy.first()
+                        .command(Account.ROOT, "key generate --type aes:256 --label other-" + keys)
+                        .required();
+            }
+            runBeside(world, copy, "audit prune " + world.newPath("archive")).required();
+            copy.stop();
+            copy.settings.put("backup.to", place);
+            runBeside(world, copy, "key generate --type aes:256 --label other-trial");
         }
         if (dice.chance("decides", 70)) {
             resume(world, dice);
@@ -428,10 +455,19 @@ final class Disasters {
                     .required();
             world.awaitSenders();
         }
+        for (int logins = dice.chance("longer", 50) ? 30 : 0; logins > 0; logins--) {
+            world.node.command(Account.ROOT, "key list");
+        }
+        world.pass(Duration.ofMinutes(2));
         List<String> chains = world.place.chainsOf(world.site);
         Impossible.unless(!chains.isEmpty(), "the place has no chain of production");
         goBackTo(world, earlier, ProgressCheck.Harm.LOST_CHANGES, Disasters::revert);
-        resume(world, dice).required();
+        world.workload.goOn(dice.part("undecided"));
+        world.pass(Duration.ofMinutes(2));
+        Outcome resumed = resume(world, dice).required();
+        world.awaitSenders();
+        boolean isOrdinary = resumed.text().contains("Took the changes")
+                && verifyPlace(world).isDone();
         String file = PlaceDamage.fileOf(world, chains.get(chains.size() - 1), dice);
         PlaceDamage.apply(world, place(world).volume.disk(), file, dice);
         world.place.markDamaged(file);
@@ -441,6 +477,16 @@ final class Disasters {
         if (shown.text().contains("in the chain " + BackupDisk.chainOf(file))) {
             world.fail(Check.PROGRESS, "a damaged file reopens a settled history", shown.text());
         }
+        if (isOrdinary && !verifyPlace(world).isDone()) {
+            world.fail(
+                    Check.PROGRESS,
+                    "a damaged file of a taken history stops a restore",
+                    verifyPlace(world).text());
+        }
+    }
+
+    private static Outcome verifyPlace(World world) {
+        return world.node.command(Account.ROOT, "backup verify " + world.place.volume.disk());
     }
 
     private static void damageAnchor(World world, Dice dice) {

@@ -98,6 +98,27 @@ final class SecondRevert {
         }
     }
 
+    /** Production loses the removals of a user and a client. While people decide, the operator repeats that of the client. */
+    static void repeatRemoval(World world, Dice dice) {
+        Impossible.unless(!world.hasLostEvidence && world.token.policy().isEmpty(), "the removals need a decision");
+        String name = "leaver" + world.played.size();
+        world.honest.run("user add " + name).required();
+        world.honest
+                .run("client add " + name + " --owner dev --allow sign --keys o*")
+                .required();
+        // Without a file that ends here, nothing would show which history has changed the PINs.
+        world.awaitSenders();
+        List<Database.Row> before = world.site.database.snapshot();
+        world.honest.run("user remove " + name).required();
+        world.honest.run("client remove " + name).required();
+        revert(world, before);
+        world.honest.run("client remove " + name).required();
+        Outcome outcome = Disasters.resume(world, dice.with(Map.of("sets-aside", "no")));
+        if (outcome.text().contains("the PINs, which both have changed")) {
+            world.fail(Check.TRUTH, "the removal of a client counts as a change of the PINs", outcome.text());
+        }
+    }
+
     private static void revert(World world, List<Database.Row> snapshot) {
         world.awaitSenders();
         Disasters.goBackTo(world, snapshot, ProgressCheck.Harm.LOST_CHANGES, Disasters::revert);

@@ -16,6 +16,8 @@ enum ChainReason {
     LOG_PRUNED("the log has been pruned"),
     LOG_DAMAGED("the log's new records are damaged"),
     TRIAL_FAILED("a trial restore has failed"),
+    /** Only a lineage tells a restore which chains have been decided on. Increments go on until the new chain is ready. */
+    HISTORY_SETTLED("the store has decided on another history"),
     OUTWEIGHED("the increments outweigh the last one"),
     DAY_OLD("the last one is a day old"),
     /** Stands for a stored reason that only a later release knows. */

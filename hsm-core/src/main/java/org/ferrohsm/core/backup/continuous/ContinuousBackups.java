@@ -19,6 +19,7 @@ import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.token.Identities;
 import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.StoreWriter;
 
 /**
  * Sends a store's changes to the places of {@code backup.to}, and says how far each place is, whichever process has sent to it. A
@@ -289,6 +290,17 @@ public final class ContinuousBackups implements AutoCloseable {
         return places().stream()
                 .map(status -> status.problem().orElse("the backup to " + status.place() + " has not finished"))
                 .collect(Collectors.joining("; "));
+    }
+
+    /** Has each place get a new chain, whose lineage names the histories that this transaction settles. */
+    public void renewChains(StoreWriter tx) {
+        for (String name : names) {
+            PlaceState state = state(tx, name);
+            if (state.chain != null && state.closed.isEmpty()) {
+                state.closed = ChainReason.HISTORY_SETTLED.text;
+                state.save(entries(), tx);
+            }
+        }
     }
 
     /** The chains that this store has written, as each of its entries lists them. */

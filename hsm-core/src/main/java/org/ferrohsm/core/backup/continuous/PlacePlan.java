@@ -46,7 +46,7 @@ record PlacePlan(
     /**
      * What the store says, in one transaction.
      *
-     * @param obstacle why no increment can follow. There is one if the chain or the notes are missing
+     * @param obstacle why no increment can follow, or {@link ChainReason#HISTORY_SETTLED}. There is one if the chain or the notes are missing
      * @param isOwn whether the chain ends in a record of this store's log
      * @param records the length of the log
      * @param readBackMillis when the chain was last read back in full
@@ -117,7 +117,10 @@ record PlacePlan(
     }
 
     private boolean canContinue() {
-        return stored.chain != null && stored.obstacle.isEmpty();
+        return stored.chain != null
+                && stored.obstacle
+                        .filter(why -> why != ChainReason.HISTORY_SETTLED)
+                        .isEmpty();
     }
 
     private boolean isIncrementDue(Chain.End end) {

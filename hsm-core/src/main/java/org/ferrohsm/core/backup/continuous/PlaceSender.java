@@ -243,11 +243,13 @@ public final class PlaceSender {
         PlaceState state = rows.load(tx);
         long records = tx.lastAudit().orElse(-1) + 1;
         Chain chain = state.chain;
+        Optional<ChainReason> closed =
+                Optional.of(state.closed).filter(why -> !why.isEmpty()).map(ChainReason::parse);
         Optional<ChainReason> obstacle = chain == null
                 ? Optional.of(ChainReason.NO_CHAIN)
-                : !state.closed.isEmpty()
-                        ? Optional.of(ChainReason.parse(state.closed))
-                        : Increments.obstacle(tx, chain, journal, records);
+                : closed.filter(why -> why != ChainReason.HISTORY_SETTLED)
+                        .or(() -> Increments.obstacle(tx, chain, journal, records))
+                        .or(() -> closed);
         return new View(
                 new PlacePlan.Stored(
                         chain,

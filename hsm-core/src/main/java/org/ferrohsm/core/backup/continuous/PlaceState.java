@@ -31,7 +31,7 @@ final class PlaceState implements StateEntries.Encodable {
     @Nullable
     Chain chain;
 
-    /** Why that chain takes no more increments; empty if it does. */
+    /** Why that chain has to be replaced; empty if it can go on. */
     String closed = "";
 
     /** When that chain was last read back in full. */

@@ -411,7 +411,8 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
                 unknown,
                 outcome,
                 actor,
-                transaction);
+                settlement ->
+                        transaction.accept(branch.isPresent() ? settlement.andThen(backups::renewChains) : settlement));
         judge();
     }
 

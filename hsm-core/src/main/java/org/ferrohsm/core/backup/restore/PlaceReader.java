@@ -82,7 +82,7 @@ public final class PlaceReader {
             List<ListedChain> chains = ofNewestLog(named, selection.until());
             Chosen best;
             try {
-                best = choose(chains, selection);
+                best = chooseDespiteSettled(chains, selection);
             } catch (HsmException e) {
                 throw chains.size() == named.size()
                         ? e
@@ -94,6 +94,29 @@ public final class PlaceReader {
             throw fault.because(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw Fault.DEVICE_ERROR.because("cannot read the place " + place.name() + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** A settled history may be the longer one, and its damage must stop nothing. {@link #onlyHistory} checks that it is settled. */
+    private Chosen chooseDespiteSettled(List<ListedChain> chains, Selection selection) throws IOException {
+        try {
+            return choose(chains, selection);
+        } catch (HsmException e) {
+            List<ListedChain> others = new ArrayList<>(chains);
+            for (ListedChain chain : chains) {
+                claimedLineage(chain).stream()
+                        .flatMap(lineage -> lineage.earlier().stream())
+                        .filter(end -> !end.isOwn())
+                        .forEach(end -> others.removeIf(
+                                each -> each.name().equals(end.chain()) && each.lastNumber() <= end.number()));
+            }
+            if (others.isEmpty()
+                    || others.size() == chains.size()
+                    || !selection.until().equals(Until.END)) {
+                throw e;
+            }
+            fetchers.clear();
+            return choose(others, selection);
         }
     }
 
@@ -308,9 +331,11 @@ public final class PlaceReader {
 
     /** The digest of a chain's sealed root key; empty if it has no lineage. */
     private Optional<ByteBuffer> claimedRoot(ListedChain chain) throws IOException {
-        return ChainRecords.lineageFile(place, chain.name())
-                .flatMap(Lineage::claimedBy)
-                .map(lineage -> ByteBuffer.wrap(lineage.root()));
+        return claimedLineage(chain).map(lineage -> ByteBuffer.wrap(lineage.root()));
+    }
+
+    private Optional<Lineage> claimedLineage(ListedChain chain) throws IOException {
+        return ChainRecords.lineageFile(place, chain.name()).flatMap(Lineage::claimedBy);
     }
 
     private void leaveOut(String damage, ListedChain chain, ChainCopy copy, Selection selection, List<String> leftOut) {

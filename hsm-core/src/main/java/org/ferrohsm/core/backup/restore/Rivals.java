@@ -104,7 +104,11 @@ record Rivals(
                                 && record.seq() < log.end().count())
                         .map(record ->
                                 baseline.has().apply(LogPoint.of(record.seq() + 1, TreeHash.leaf(record.encode()))));
-                boolean isUnknown = !baseline.known().containsKey(name);
+                // A known chain is only in doubt if it has further files. If they are whole, another store has written
+                // them.
+                boolean isUnknown = !baseline.known().containsKey(name)
+                        || (baseline.known().get(name).isOwn()
+                                && !found.damaged().contains(name));
                 if (isUnknown
                         && start.filter(presence -> presence == LogHistory.Presence.NO
                                         || (presence == LogHistory.Presence.ARCHIVED && lineage.isPresent()))

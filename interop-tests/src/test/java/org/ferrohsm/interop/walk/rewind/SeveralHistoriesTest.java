@@ -206,6 +206,20 @@ class SeveralHistoriesTest extends WithSnapshots {
     }
 
     @Test
+    void repeating_the_removal_of_a_client_does_not_keep_the_removal_of_a_user_from_being_taken() {
+        node.asOfficer("user add bob --new-pin env:NEXT").succeeded();
+        node.asOfficer("client add app --owner dev --allow sign --keys old").succeeded();
+        lose(() -> {
+            node.asOfficer("user remove bob").succeeded();
+            node.asOfficer("client remove app").succeeded();
+        });
+        node.asOfficer("client remove app").succeeded();
+
+        resume("").succeeded();
+        assertFalse(node.run("user list").succeeded().text().contains("bob"));
+    }
+
+    @Test
     void a_suspension_while_people_decide_does_not_keep_a_pruned_history_from_being_taken() {
         lose(() -> {
             generate("lost").succeeded();
