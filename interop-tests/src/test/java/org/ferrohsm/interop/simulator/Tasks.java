@@ -337,7 +337,7 @@ final class Tasks {
                         + world.newPath("certificate"));
     }
 
-    /** Changes the certificate where its primary key is. The token must take a revocation that was made offline, unless its policy denies signing. */
+    /** Changes the certificate where its primary key is. The token must take a revocation that was made offline, unless the key may not sign. */
     private static Outcome changeOpenPgp(World world, Dice dice) {
         Key key = dice.pick("version", world.token.named(OPENPGP));
         Client root = world.node.user(Account.ROOT);
@@ -352,8 +352,8 @@ final class Tasks {
             String line = "cert import " + world.newFile("revoked", Prepared.file("revoked.asc"));
             boolean isDenied = world.token
                     .policy()
-                    .filter(policy -> policy.denies(key, "sign"))
-                    .isPresent();
+                    .map(policy -> policy.denies(key, "sign"))
+                    .orElse(!key.tags().isEmpty());
             return isDenied ? world.honest.run(line) : world.honest.achieve(line);
         }
         String change = dice.chance("revokes", 40) ? "revoke --reason compromised " : "renew --expires 2y ";
