@@ -54,7 +54,8 @@ public final class KeyDestroy extends Verb {
             KeyChanges changes = new KeyChanges(invocation, hsm, session);
             NamedChange change = NamedChange.destroy(key.target(hsm, session));
             Plan plan = changes.plan(change);
-            confirmation.require(invocation.terminal(), plan.text() + ", in the token with " + token.described());
+            confirmation.require(
+                    invocation.terminal(), plan.text() + ". The token is the one with " + token.described());
             List<StoredKey> keys = plan.effects().stream()
                     .filter(effect -> effect.action() == Action.DESTROY || effect.action() == Action.TRASH)
                     .flatMap(effect -> changes.keysOf(effect).stream())

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.key;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,6 +33,8 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.openpgp.OpenPgpCertificate;
+import org.ferrohsm.core.openpgp.OpenPgpKey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -65,7 +69,10 @@ public final class KeyRotate extends Verb {
             KeyChanges changes = new KeyChanges(invocation, hsm, session);
             NamedChange change = NamedChange.rotate(label).because(reason);
             Plan plan = changes.plan(change);
-            confirm(changes, plan, lastList(hsm, session, changes, plan));
+            confirm(
+                    changes,
+                    plan,
+                    lastList(hsm, session, changes, plan).or(() -> lastSignature(hsm, session, changes, plan)));
             Outcome outcome = changes.apply(change, plan);
             StoredKey made =
                     StoredKey.read(session, outcome.version().orElseThrow().handle());
@@ -113,6 +120,21 @@ public final class KeyRotate extends Verb {
             }
             return Optional.empty();
         }
+    }
+
+    /** A warning if the rotation retires an OpenPGP key. It comes before the request, which would otherwise be the first to say so. */
+    private Optional<String> lastSignature(Hsm hsm, Session session, KeyChanges changes, Plan plan) {
+        return changed(changes, plan, label::equals).stream()
+                .filter(key -> key.state().equals("active")
+                        && key.known().filter(OpenPgpKey::supports).isPresent())
+                .flatMap(key -> hsm.admin().named().openPgpCertificate(session.handle(), key.uuid()).stream())
+                .map(text -> OpenPgpCertificate.read(text.getBytes(US_ASCII)))
+                .filter(certificate -> !certificate.isRevoked(certificate.key()))
+                .findFirst()
+                .map(certificate -> "Warning: this key belongs to the OpenPGP key "
+                        + certificate.key().fingerprint()
+                        + ", and never signs files again once it is retired. To sign with it until users have its successor,"
+                        + " add the new version with `ferrohsm key generate` instead.");
     }
 
     private void confirm(KeyChanges changes, Plan plan, Optional<String> warning) {

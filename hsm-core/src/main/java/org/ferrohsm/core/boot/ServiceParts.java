@@ -171,6 +171,7 @@ final class ServiceParts {
                 governed,
                 keyStates,
                 new OutdatedCopies(records, values),
+                random,
                 clock);
         Links links = CosignerParts.links(config, random);
         SharedSigning signing = new SharedSigning(gate, audit, links, engines);

@@ -32,20 +32,44 @@ final class EffectText {
     private final Draft draft;
     private final long added;
 
+    /** Whether a new version replaces others, which is said once and not in each clause. */
+    private final boolean isRotation;
+
     private EffectText(Draft draft) {
         this.draft = draft;
         this.added = draft.steps(Action.ADD).stream()
                 .mapToLong(step -> step.number)
                 .max()
                 .orElse(0);
+        this.isRotation = added > 0 && draft.steps(Action.RETIRE).stream().anyMatch(this::makesWay);
+    }
+
+    /** Whether a step is what a new version means for an older one of the same key. */
+    private boolean makesWay(Step step) {
+        return added > 0
+                && !draft.recovers
+                && (step.action == Action.RETIRE || step.action == Action.RELABEL)
+                && step.key != null
+                && step.number > 0
+                && step.name().equals(draft.key.name());
+    }
+
+    /** The relabelling of the only version that a rotation retires, which shares that clause. */
+    private Optional<Step> relabellingOfRetired() {
+        List<Step> both = draft.steps.stream().filter(this::makesWay).toList();
+        return both.size() == 2
+                        && both.get(0).object().id().equals(both.get(1).object().id())
+                ? both.stream().filter(step -> step.action == Action.RELABEL).findFirst()
+                : Optional.empty();
     }
 
     static String of(Draft draft) {
         EffectText text = new EffectText(draft);
         // No recovered key may be among those that are only counted.
         List<Step> recovered = draft.recovers ? draft.steps(Action.ADD) : List.of();
+        Optional<Step> merged = text.relabellingOfRetired();
         Map<List<Object>, List<Step>> groups = draft.steps.stream()
-                .filter(step -> !recovered.contains(step))
+                .filter(step -> !recovered.contains(step) && !merged.equals(Optional.of(step)))
                 .collect(Collectors.groupingBy(EffectText::group, LinkedHashMap::new, Collectors.toList()));
         String clauses = Stream.concat(
                         recovered.stream().map(step -> step.detail),
@@ -53,7 +77,8 @@ final class EffectText {
                 .collect(Collectors.joining("; "));
         boolean exempts = draft.steps(Action.RENAME, Action.RETAG).stream()
                 .anyMatch(step -> Edits.exempts(draft, step.object(), draft.change.after(step.object())));
-        return clauses
+        return (text.isRotation ? "rotate the key " + quoted(draft.key.name()) + ": " : "")
+                + clauses
                 + (groups.size() > MOST_CLAUSES ? "; and " + (groups.size() - MOST_CLAUSES) + " more changes" : "")
                 + (exempts ? ", which exempts it from a policy rule" : "")
                 + text.keptByClient()
@@ -125,7 +150,15 @@ final class EffectText {
         String clause = switch (first.action) {
             case ADD -> "add " + what + first.detail;
             case PRESENT -> "leave " + what + " as it is: the token already has it, and it is " + first.detail;
-            case RELABEL -> "relabel " + what + " as " + quoted(steps.size() == 1 ? first.detail : first.name() + "@N");
+            case RELABEL ->
+                (makesWay(first) ? "keep " : "relabel ") + what + " as "
+                        + quoted(steps.size() == 1 ? first.detail : first.name() + "@N");
+            case RETIRE ->
+                "retire " + what
+                        + relabellingOfRetired()
+                                .filter(step -> makesWay(first))
+                                .map(step -> " and keep it as " + quoted(step.detail))
+                                .orElse("");
             case COMPROMISE -> "mark " + what + " as compromised";
             case RESUME ->
                 first.undoesRevocation()
@@ -173,12 +206,12 @@ final class EffectText {
         }
         String name = PLAIN.matcher(key.name()).matches() ? key.name() : quoted(key.name());
         if (first.action == Action.ADD) {
-            return "version " + first.number + " of " + name;
+            return "version " + first.number + (isRotation ? "" : " of " + name);
         }
         boolean hasTwin = steps.size() == 1 && key.numbered(first.number).size() > 1;
         return (steps.size() == 1 ? "version " : "versions ")
                 + ranges(steps.stream().mapToLong(step -> step.number).sorted().toArray())
-                + " of " + highest + " of " + name
+                + (makesWay(first) ? "" : " of " + highest + " of " + name)
                 + (hasTwin ? " (the one with the id " + first.object().id() + ")" : "");
     }
 

@@ -60,7 +60,7 @@ final class Moves {
             check(draft, key, transition);
         }
         Step step = draft.add(
-                transition == Transition.PURGE ? Action.DESTROY : Action.valueOf(transition.name()),
+                actionOf(transition),
                 draft.key,
                 key,
                 undoes ? draft.change.state(key).toString() : "");
@@ -75,6 +75,10 @@ final class Moves {
         if (destroys(transition)) {
             draft.disposed.add(key);
         }
+    }
+
+    static Action actionOf(Transition transition) {
+        return transition == Transition.PURGE ? Action.DESTROY : Action.valueOf(transition.name());
     }
 
     /** A KMIP client revokes its keys without approval, so that must not be final. No client can undo it. */

@@ -216,6 +216,7 @@ public record NamedKeys(
     public void requireDue(Session session, HsmObject key, Transition transition) {
         try (Draft draft = new Draft(this, session, Authority.JOB, NamedKey.read(session.access(), ""), "", true)) {
             Moves.check(draft, key, transition);
+            PublishedKeys.showOrRefuse(draft, key, Moves.actionOf(transition));
         }
     }
 
@@ -239,6 +240,7 @@ public record NamedKeys(
         ArrivingKeys.admit(draft);
         Copies.showStaying(draft);
         CleanKeys.admit(draft);
+        PublishedKeys.showOrRefuse(draft);
         draft.change.dependOn(draft.rows.answers());
 
         draft.certificates = CertificateChanges.of(draft);

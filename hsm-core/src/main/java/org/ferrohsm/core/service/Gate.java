@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.service;
 
+import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Collection;
 import java.util.Set;
@@ -67,13 +68,14 @@ public final class Gate {
             Governance governance,
             KeyStates states,
             CopyGuard copies,
+            SecureRandom random,
             Clock clock) {
         this.audit = audit;
         this.leases = leases;
         this.mechanisms = mechanisms;
         this.selfTests = selfTests;
         this.indicator = indicator;
-        this.enforcer = new PolicyEnforcer(this, governance, mechanisms, copies);
+        this.enforcer = new PolicyEnforcer(this, governance, mechanisms, copies, random);
         this.states = new StateGuard(this, states, clock);
         this.rights = new ClientRights(this, audit, mechanisms);
         this.clock = clock;

@@ -45,6 +45,13 @@ public record OpenPgpRows(Session session, SecureRandom random) {
         return entry(entry).get(tx, rows());
     }
 
+    /** The certificate that a key belongs to, as its primary key or as a subkey. */
+    public Optional<OpenPgpCertificate> certificateOf(StoreReader tx, HsmObject key) {
+        return read(tx, OpenPgpEntry.name(session, key))
+                .flatMap(row -> row.primary.isPresent() ? read(tx, row.primary.get()) : Optional.of(row))
+                .map(Row::certificate);
+    }
+
     public void put(StoreWriter tx, String entry, OpenPgpCertificate certificate) {
         entry(entry).put(tx, rows(), new Row(certificate.encoded(), Optional.empty()));
     }

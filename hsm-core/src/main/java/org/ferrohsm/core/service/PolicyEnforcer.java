@@ -2,12 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.service;
 
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.core.admin.NamedKeyOperations.Action;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.ck.Ckg;
@@ -53,12 +55,14 @@ final class PolicyEnforcer {
     private final Governance governance;
     private final MechanismTable mechanisms;
     private final CopyGuard copies;
+    private final SecureRandom random;
 
-    PolicyEnforcer(Gate gate, Governance governance, MechanismTable mechanisms, CopyGuard copies) {
+    PolicyEnforcer(Gate gate, Governance governance, MechanismTable mechanisms, CopyGuard copies, SecureRandom random) {
         this.gate = gate;
         this.governance = governance;
         this.mechanisms = mechanisms;
         this.copies = copies;
+        this.random = random;
     }
 
     /**
@@ -345,10 +349,11 @@ final class PolicyEnforcer {
         List<HsmObject> staying = copies.storedCopies(session.access(), key).stream()
                 .filter(session.access().confinement()::sees)
                 .toList();
+        Optional<String> remark = staying.isEmpty()
+                ? OpenPgpEnding.of(new OpenPgpRows(session, random), key, Action.DESTROY)
+                : Optional.of(KeyWording.stayingCopies(staying));
         governance.perform(
-                staying.isEmpty() ? destruction : destruction.noting(KeyWording.stayingCopies(staying)),
-                CallBytes.digest(CallBytes.key(key)),
-                work);
+                remark.map(destruction::noting).orElse(destruction), CallBytes.digest(CallBytes.key(key)), work);
     }
 
     /** Refuses a change or a copy that would take a key away from a rule of the policy. */

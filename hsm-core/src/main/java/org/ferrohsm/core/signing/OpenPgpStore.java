@@ -42,11 +42,7 @@ record OpenPgpStore(NamedKeys named, Session session) {
     }
 
     Optional<OpenPgpCertificate> of(StoreReader tx, HsmObject key) {
-        return rows().read(tx, OpenPgpEntry.name(session, key))
-                .flatMap(row -> row.primary().isPresent()
-                        ? rows().read(tx, row.primary().get())
-                        : Optional.of(row))
-                .map(OpenPgpRows.Row::certificate);
+        return rows().certificateOf(tx, key);
     }
 
     /** What is stored for the same public key. Its fingerprint differs if it has another creation time. */

@@ -90,7 +90,7 @@ class GovernedNamesTest extends SiteTest {
         all.create("quorum", "aes:256");
         Web.Answer waiting = all.post("keys/quorum/rotate", "").expect(202);
         assertEquals(
-                "add version 2 of quorum; retire version 1 of 2 of quorum; relabel version 1 of 2 of quorum as \"quorum@1\"",
+                "rotate the key \"quorum\": add version 2; retire version 1 and keep it as \"quorum@1\"",
                 approve(waiting.text("request")));
         all.get(waiting.text("result")).expect(204);
         all.get(waiting.text("result")).expect(204);
