@@ -2,26 +2,41 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.key;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.key.GpgOption.Kind;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.core.admin.SignatureFormat;
+import org.ferrohsm.core.openpgp.Sha2;
+import org.jspecify.annotations.Nullable;
 
-/** A command line, read as gpg reads it. */
+/** A command line and its file of options, read as gpg reads them. */
 final class GpgArguments {
-    private record Given(GpgOption option, String value) {}
+    /** gpg takes the first that exists. The version is the one that the script reports. */
+    private static final List<String> FILES = List.of("gpg.conf-2.2.40", "gpg.conf-2.2", "gpg.conf-2", "gpg.conf");
+
+    private record Given(GpgOption option, String value, boolean isFromFile) {}
 
     private final List<Given> options = new ArrayList<>();
     private final List<String> operands = new ArrayList<>();
+
+    /** Set once it has been read, since a pipe can be read only once. */
+    private @Nullable Path file;
 
     GpgArguments(List<String> words) {
         Deque<String> rest = new ArrayDeque<>(words);
@@ -75,7 +90,84 @@ final class GpgArguments {
         if (!operands.isEmpty() && option.kind().isCommand() && option.kind() != Kind.SIGNS) {
             throw usage(option + " must come before the files");
         }
-        options.add(new Given(option, value));
+        options.add(new Given(option, value, false));
+    }
+
+    /** Puts the options of {@code --options} or of gpg.conf before those of the line. For a signature, it refuses what it cannot follow. */
+    void readFile(Map<String, String> environment) {
+        Optional<Path> found = file != null || has("no-options")
+                ? Optional.empty()
+                : value("options").map(Path::of).or(() -> usualFile(environment));
+        if (found.isEmpty()) {
+            return;
+        }
+        file = found.get();
+        List<String> lines = new String(TextFile.bytes(file), UTF_8).lines().toList();
+        boolean signs = has(Kind.SIGNS);
+        List<Given> read = new ArrayList<>();
+        for (int i = 0; i < lines.size(); i++) {
+            String[] parts = lines.get(i).strip().split("\\s+", 2);
+            if (parts[0].isEmpty() || parts[0].startsWith("#")) {
+                continue;
+            }
+            Optional<GpgOption> option = GpgOption.ofWholeName(parts[0]);
+            Optional<String> obstacle = option.map(each -> obstacle(each, parts.length == 2))
+                    .orElse(Optional.of("is unknown to ferrohsm-gpg"));
+            if (obstacle.isPresent() && signs) {
+                throw usage("the option " + PlainText.quoted(parts[0]) + " in line " + (i + 1) + " of " + file + " "
+                        + obstacle.get() + ": change that line, or "
+                        + (has("options")
+                                ? "leave out --options"
+                                : "sign without the file by --no-options or another GNUPGHOME"));
+            }
+            if (obstacle.isEmpty() && !option.get().kind().isCommand()) {
+                read.add(new Given(option.get(), parts.length == 1 ? "" : unquoted(parts[1]), true));
+            }
+        }
+        options.addAll(0, read);
+    }
+
+    private Optional<Path> usualFile(Map<String, String> environment) {
+        return value("homedir")
+                .or(() -> Optional.ofNullable(environment.get("GNUPGHOME")))
+                .filter(folder -> !folder.isEmpty())
+                .or(() -> Optional.of("~/.gnupg"))
+                .flatMap(folder -> folder.startsWith("~/")
+                        ? Optional.ofNullable(environment.get("HOME")).map(home -> home + folder.substring(1))
+                        : Optional.of(folder))
+                .flatMap(folder -> FILES.stream()
+                        .map(name -> Path.of(folder, name))
+                        .filter(Files::exists)
+                        .findFirst());
+    }
+
+    /** Why a line of a file cannot be followed. gpg takes {@code fingerprint} there as an option of listings. */
+    private static Optional<String> obstacle(GpgOption option, boolean hasValue) {
+        if (option.takesValue() != hasValue) {
+            return Optional.of(hasValue ? "takes no value" : "needs a value");
+        }
+        if (option.kind().isCommand() && !option.name().equals("fingerprint")) {
+            return Optional.of("is a command, which belongs on the command line");
+        }
+        return option.kind() == Kind.ALTERS_SIGNATURE
+                ? Optional.of("changes what gpg signs or writes, and ferrohsm-gpg cannot follow it")
+                : Optional.empty();
+    }
+
+    private static String unquoted(String value) {
+        return value.replaceFirst("^\"(.*?)\"?$", "$1");
+    }
+
+    /** A sentence that names the file's options which count, so that a refusal can be traced to them. */
+    Optional<String> origin() {
+        String followed = options.stream()
+                .filter(each -> each.isFromFile
+                        && (each.option.kind() == Kind.FOLLOWED
+                                || each.option.name().startsWith("export-")))
+                .map(each -> each.option.toString())
+                .distinct()
+                .collect(Collectors.joining(", "));
+        return followed.isEmpty() ? Optional.empty() : Optional.of("The file " + file + " has set " + followed + ".");
     }
 
     /** What the line asks for: a signature, a listing, or something that gpg can do. It refuses the rest. */
@@ -86,7 +178,7 @@ final class GpgArguments {
                             + " with `ferrohsm openpgp`, or call gpg itself");
         }
         if (has(Kind.SIGNS)) {
-            for (Kind other : List.of(Kind.PASSED_ON, Kind.LISTS, Kind.FOR_GPG)) {
+            for (Kind other : List.of(Kind.PASSED_ON, Kind.LISTS, Kind.ALTERS_SIGNATURE, Kind.FOR_GPG)) {
                 if (has(other)) {
                     throw usage("ferrohsm-gpg cannot sign with " + listOf(other) + ": leave that out");
                 }
@@ -112,21 +204,72 @@ final class GpgArguments {
         return isOn("armor", "no-armor") ? SignatureFormat.OPENPGP : SignatureFormat.OPENPGP_BINARY;
     }
 
-    /** Empty if none is asked for. */
-    String hash() {
-        String given = value("digest-algo").orElse("");
-        String hash = given.toLowerCase(Locale.ROOT).replace("-", "");
-        if (!Set.of("", "sha256", "sha384", "sha512").contains(hash)) {
-            throw usage("--digest-algo takes SHA256, SHA384 or SHA512, not " + PlainText.quoted(given));
+    /** Empty if none is asked for. {@code own} is that of FERROHSM_GPG_OPTIONS, or empty. */
+    String hash(String own) {
+        Optional<String> given = value("digest-algo", own.isEmpty()).filter(name -> !name.isEmpty());
+        String hash = given.map(name -> hashNamed(name)
+                        .orElseThrow(() ->
+                                usage("--digest-algo takes SHA256, SHA384 or SHA512, not " + PlainText.quoted(name)))
+                        .toString())
+                .orElse(own);
+        if (!own.isEmpty() && !hash.equals(own)) {
+            throw usage("--digest-algo asks for " + hash + ", but --hash in FERROHSM_GPG_OPTIONS for " + own
+                    + ": leave out one of them");
         }
         return hash;
     }
 
-    /** The names after {@code -u} or, without any, the default key's. */
-    List<String> signers() {
+    /** The first of the preferred hashes that is long enough, or else {@code shortest}, which the keys need. */
+    Sha2 preferred(Sha2 shortest) {
+        String list = value("personal-digest-preferences").orElse("").strip();
+        List<Sha2> hashes = Stream.of(list.split("[\\s,]+", -1))
+                .flatMap(name -> hashNamed(name).stream())
+                .toList();
+        if (hashes.isEmpty() && !Set.of("", "none", "default").contains(list.toLowerCase(Locale.ROOT))) {
+            throw usage("--personal-digest-preferences must have SHA256, SHA384 or SHA512, not only "
+                    + PlainText.quoted(list));
+        }
+        return hashes.stream()
+                .filter(hash -> hash.compareTo(shortest) >= 0)
+                .findFirst()
+                .orElse(shortest);
+    }
+
+    void requireNotWeak(Sha2 hash) {
+        if (values("weak-digest").stream().map(GpgArguments::hashNamed).anyMatch(Optional.of(hash)::equals)) {
+            throw usage("--weak-digest forbids " + hash.name() + ": choose another hash with --digest-algo");
+        }
+    }
+
+    private static Optional<Sha2> hashNamed(String name) {
+        return Stream.of(Sha2.values())
+                .filter(hash ->
+                        hash.name().equalsIgnoreCase(name.replace("-", "")) || name.equalsIgnoreCase("H" + hash.tag()))
+                .findFirst();
+    }
+
+    /** Whether gpg would take the first line of the standard input for the passphrase. */
+    boolean hasPassphraseInInput() {
+        return value("passphrase-fd").equals(Optional.of("0"))
+                || value("passphrase-file")
+                        .filter(Set.of("/dev/stdin", "/dev/fd/0", "/proc/self/fd/0")::contains)
+                        .isPresent();
+    }
+
+    /** In lower case. */
+    String keyIdFormat() {
+        String format = value("keyid-format").orElse("none").toLowerCase(Locale.ROOT);
+        if (!format.matches("none|(0x)?(short|long)")) {
+            throw usage("--keyid-format takes none, short, 0xshort, long or 0xlong, not " + PlainText.quoted(format));
+        }
+        return format;
+    }
+
+    /** The names after {@code -u} or, without any, the default key's. A key in FERROHSM_GPG_OPTIONS comes before a file's default. */
+    List<String> signers(boolean hasOwnKey) {
         List<String> names = has("local-user")
                 ? values("local-user")
-                : value("default-key").stream().toList();
+                : value("default-key", !hasOwnKey).stream().toList();
         if (names.stream().anyMatch(String::isBlank)) {
             throw usage("the key's name is empty: is a variable not set?");
         }
@@ -143,7 +286,14 @@ final class GpgArguments {
 
     /** The last one counts. */
     Optional<String> value(String name) {
-        return values(name).stream().reduce((earlier, later) -> later);
+        return value(name, true);
+    }
+
+    private Optional<String> value(String name, boolean alsoFromFile) {
+        return options.stream()
+                .filter(each -> each.option.name().equals(name) && (alsoFromFile || !each.isFromFile))
+                .map(Given::value)
+                .reduce((earlier, later) -> later);
     }
 
     boolean isOn(String name, String opposite) {
@@ -162,7 +312,7 @@ final class GpgArguments {
     }
 
     private boolean has(Kind kind) {
-        return options.stream().anyMatch(each -> each.option.kind() == kind);
+        return options.stream().anyMatch(each -> each.option.kind() == kind && !each.isFromFile);
     }
 
     private String listOf(Kind kind) {

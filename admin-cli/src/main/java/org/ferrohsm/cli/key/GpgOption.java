@@ -4,6 +4,7 @@ package org.ferrohsm.cli.key;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
@@ -34,36 +35,50 @@ record GpgOption(List<String> names, boolean takesValue, Kind kind) {
         /** The stand-in follows it when it signs. */
         FOLLOWED("""
                 local-user|sign-with|u= default-key= output|o= armor|armour|a no-armor|no-armour digest-algo= textmode|t no-textmode
-                yes no status-fd= status-file= passphrase-fd="""),
+                yes no status-fd= status-file= passphrase-fd= passphrase-file= homedir= options= no-options
+                personal-digest-preferences|personal-digest-prefs= weak-digest="""),
         /** It changes nothing that a verifier would see. */
         HARMLESS("""
                 batch no-batch quiet|q verbose|v no-verbose no-tty no-greeting no-secmem-warning no-permission-warning use-agent
-                no-use-agent no-autostart pinentry-mode= passphrase= passphrase-file= passphrase-repeat= no-symkey-cache
-                homedir= options= no-options keyring= primary-keyring= secret-keyring= no-default-keyring no-keyring trustdb-name=
+                no-use-agent no-autostart pinentry-mode= passphrase= passphrase-repeat= no-symkey-cache
+                keyring= primary-keyring= secret-keyring= no-default-keyring no-keyring trustdb-name=
                 trust-model= always-trust trusted-key= auto-check-trustdb no-auto-check-trustdb lock-once lock-multiple lock-never
                 no-random-seed-file no-sig-cache list-options= verify-options= keyid-format= with-colons fixed-list-mode
                 with-fingerprint with-subkey-fingerprints|with-subkey-fingerprint with-keygrip with-secret show-policy-url
                 no-show-policy-url display-charset|charset= utf8-strings no-utf8-strings logger-fd= log-file|logger-file= display=
                 ttyname= ttytype= lc-ctype= lc-messages= xauthority= exit-on-status-write-error enable-progress-filter
                 no-emit-version|no-version no-comments default-comment gnupg openpgp rfc4880 no-force-v3-sigs force-v4-certs
-                personal-digest-preferences= personal-cipher-preferences= personal-compress-preferences= cert-digest-algo=
-                compress-algo|compression-algo= compress-level|z= cipher-algo= weak-digest= allow-weak-digest-algos
-                require-cross-certification disable-signer-uid no-include-key-block escape-from-lines agent-program=
+                personal-cipher-preferences|personal-cipher-prefs= personal-compress-preferences|personal-compress-prefs= cert-digest-algo=
+                compress-algo|compression-algo= compress-level|z= cipher-algo= allow-weak-digest-algos
+                require-cross-certification|require-backsigs disable-signer-uid no-include-key-block escape-from-lines agent-program=
                 disable-dirmngr keyserver= keyserver-options= auto-key-locate= no-auto-key-locate auto-key-retrieve
                 no-auto-key-retrieve input-size-hint= no-ask-sig-expire"""),
-        /** Only gpg can follow it. */
+        /** gpg would make another signature with it, or none, and the stand-in cannot do the same. */
+        ALTERS_SIGNATURE("""
+                comment= emit-version set-notation|N= sig-notation= set-policy-url= sig-policy-url= sig-keyserver-url= sender=
+                default-sig-expire= ask-sig-expire faked-system-time= include-key-block not-dash-escaped multifile
+                enable-special-filenames dry-run|n compliance="""),
+        /** It is for gpg's other commands. A command line that signs must not have it, but a file of options serves all commands. */
         FOR_GPG("""
                 recipient|r= hidden-recipient|R= recipient-file|f= hidden-recipient-file|F= encrypt-to= no-encrypt-to
-                default-recipient= default-recipient-self throw-keyids try-secret-key= try-all-secrets dry-run|n interactive|i
-                comment= emit-version set-notation|N= sig-notation= set-policy-url= sig-policy-url= sig-keyserver-url= sender=
-                default-sig-expire= faked-system-time= include-key-block not-dash-escaped force-v3-sigs set-filename= multifile
-                enable-special-filenames command-fd= command-file= attribute-fd= max-output= skip-verify list-only unwrap
+                default-recipient= default-recipient-self throw-keyids try-secret-key= try-all-secrets interactive|i
+                force-v3-sigs set-filename= command-fd= command-file= attribute-fd= max-output= skip-verify list-only unwrap
                 import-options= import-filter= export-options= export-filter= allow-secret-key-import merge-only
                 with-key-data with-sig-list with-sig-check with-wkd-hash fast-list-mode show-keyring show-notation show-session-key
                 override-session-key= override-session-key-fd= ignore-time-conflict ignore-valid-from ignore-crc-error
                 ignore-mdc-error allow-weak-key-signatures allow-non-selfsigned-uid auto-key-import no-auto-key-import
-                assert-signer= assert-pubkey-algo= proc-all-sigs compliance= expert debug= debug-level= debug-all
-                s2k-mode= s2k-digest-algo= s2k-cipher-algo= s2k-count= force-mdc no-mdc-warning""");
+                assert-signer= assert-pubkey-algo= proc-all-sigs expert debug= debug-level= debug-all
+                s2k-mode= s2k-digest-algo= s2k-cipher-algo= s2k-count= force-mdc no-mdc-warning
+                hidden-encrypt-to= encrypt-to-default-key no-default-recipient group= ungroup= no-groups no-throw-keyids
+                skip-hidden-recipients no-skip-hidden-recipients disable-cipher-algo= bzip2-compress-level= bzip2-decompress-lowmem
+                default-preference-list= default-new-key-algo= default-keyserver-url= default-cert-expire= default-cert-level=
+                ask-cert-expire no-ask-cert-expire ask-cert-level no-ask-cert-level min-cert-level= cert-notation= cert-policy-url=
+                enable-large-rsa disable-large-rsa enable-dsa2 disable-dsa2 allow-freeform-uid no-allow-freeform-uid
+                no-allow-non-selfsigned-uid completes-needed= marginals-needed= max-cert-depth= tofu-default-policy=
+                no-expensive-trust-checks known-notation= no-show-notation show-photos no-show-photos photo-viewer= with-tofu-info
+                with-key-origin with-icao-spelling use-embedded-filename no-use-embedded-filename no-mangle-dos-filenames
+                no-escape-from-lines no-expert require-secmem no-require-secmem preserve-permissions dirmngr-program= exec-path=
+                temp-directory= gpg-agent-info= limit-card-insert-tries= reader-port= pcsc-driver= disable-ccid""");
 
         private final String options;
 
@@ -103,9 +118,7 @@ record GpgOption(List<String> names, boolean takesValue, Kind kind) {
         if (found.size() == 1) {
             return found.get(0);
         }
-        return found.stream()
-                .filter(each -> name.length() > 1 && each.names.contains(name))
-                .findFirst()
+        return ofWholeName(name)
                 .orElseThrow(() -> found.isEmpty()
                         ? unknown("--" + name)
                         : new CliException(
@@ -114,6 +127,13 @@ record GpgOption(List<String> names, boolean takesValue, Kind kind) {
                                         + found.stream()
                                                 .map(GpgOption::toString)
                                                 .collect(Collectors.joining(", "))));
+    }
+
+    /** A file of options has no abbreviations. */
+    static Optional<GpgOption> ofWholeName(String name) {
+        return ALL.stream()
+                .filter(each -> name.length() > 1 && each.names.contains(name))
+                .findFirst();
     }
 
     private static CliException unknown(String option) {

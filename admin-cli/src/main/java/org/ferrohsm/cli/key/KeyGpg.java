@@ -63,26 +63,36 @@ public final class KeyGpg extends Verb {
     /** The verb starts again if the daemon does, and the standard input can be read only once. */
     private @Nullable FileSet input;
 
+    /** The same goes for a file of options. */
+    private @Nullable GpgArguments arguments;
+
     KeyGpg(Invocation invocation) {
         super(invocation);
     }
 
     @Override
     protected ExitCode run() {
-        GpgArguments gpg = new GpgArguments(words);
+        GpgArguments gpg = arguments == null ? new GpgArguments(words) : arguments;
+        arguments = gpg;
         options.requireServerFor(false);
-        switch (gpg.command()) {
-            case SIGNS -> sign(gpg);
-            case LISTS -> list(gpg);
-            default -> tell("gpg");
+        try {
+            switch (gpg.command()) {
+                case SIGNS -> sign(gpg);
+                case LISTS -> list(gpg);
+                default -> tell("gpg");
+            }
+        } catch (CliException e) {
+            gpg.origin().ifPresent(invocation::remark);
+            throw e;
         }
         return ExitCode.OK;
     }
 
     private void sign(GpgArguments gpg) {
+        gpg.readFile(invocation.environment());
         SignatureFormat format = gpg.format();
-        String asked = options.signing.hashOr(gpg.hash());
-        List<String> names = gpg.signers();
+        String asked = gpg.hash(options.signing.hashOr(""));
+        List<String> names = gpg.signers(key.isById() || key.name().isPresent());
         if (gpg.operands().size() > 1) {
             throw usage("ferrohsm-gpg signs one file at a time: for more, use `ferrohsm key sign --files`");
         }
@@ -95,7 +105,7 @@ public final class KeyGpg extends Verb {
                 .map(Path::of);
         Path out = output(gpg, in.map(file -> FileSet.beside(file, format)));
         if (input == null) {
-            if (in.isEmpty() && gpg.value("passphrase-fd").equals(Optional.of("0"))) {
+            if (in.isEmpty() && gpg.hasPassphraseInInput()) {
                 skipPassphrase();
             }
             input = FileSet.single(in.orElse(null), format);
@@ -103,7 +113,8 @@ public final class KeyGpg extends Verb {
         }
         try (Signers signers = options.open(invocation, false)) {
             List<Signer> chosen = choose(signers, names);
-            Sha2 hash = input.hash(signers, chosen, asked);
+            Sha2 hash = asked.isEmpty() ? gpg.preferred(input.hash(signers, chosen, "")) : Sha2.named(asked);
+            gpg.requireNotWeak(hash);
             List<CertifiedSigner> issuers = CertifiedSigner.among(signers, chosen);
             write(
                     out,
@@ -176,6 +187,7 @@ public final class KeyGpg extends Verb {
             tell("gpg");
             return;
         }
+        gpg.readFile(invocation.environment());
         List<CertifiedSigner> found = new ArrayList<>();
         try (Signers signers = options.open(invocation, false)) {
             SignerChoice choice = new SignerChoice(signers);
@@ -206,9 +218,7 @@ public final class KeyGpg extends Verb {
         }
         for (List<CertifiedSigner> held : certificates) {
             GpgListing listing = new GpgListing(held, isSecret);
-            (gpg.has("with-colons")
-                            ? listing.colons()
-                            : listing.text(gpg.value("keyid-format").orElse("none")))
+            (gpg.has("with-colons") ? listing.colons() : listing.text(gpg.keyIdFormat()))
                     .forEach(invocation.out()::println);
         }
         if (!isSecret && gpg.operands().isEmpty()) {
@@ -217,6 +227,12 @@ public final class KeyGpg extends Verb {
     }
 
     private void export(GpgArguments gpg, Collection<List<CertifiedSigner>> certificates) {
+        for (String option : List.of("export-options", "export-filter")) {
+            if (gpg.has(option)) {
+                throw usage("ferrohsm-gpg exports the token's certificates whole, because verifiers need their older"
+                        + " self-signatures: leave out --" + option);
+            }
+        }
         ByteArrayOutputStream packets = new ByteArrayOutputStream();
         certificates.forEach(
                 held -> packets.writeBytes(held.get(0).certificate().encoded()));

@@ -7,17 +7,27 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.ferrohsm.cli.key.GpgOption.Kind;
 import org.ferrohsm.cli.output.CliException;
+import org.ferrohsm.core.openpgp.Sha2;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** How the stand-in reads gpg's command line. */
 class GpgArgumentsTest {
+    @TempDir
+    Path home;
+
     private static GpgArguments read(String line) {
         return new GpgArguments(List.of(line.split(" ", -1)));
     }
@@ -39,7 +49,7 @@ class GpgArgumentsTest {
     void a_signature_is_recognised_in_every_spelling(String line, String expected) {
         GpgArguments gpg = read(line);
         assertEquals(Kind.SIGNS, gpg.command());
-        assertEquals(expected, gpg.format() + " " + gpg.signers() + " " + gpg.operands());
+        assertEquals(expected, gpg.format() + " " + gpg.signers(false) + " " + gpg.operands());
     }
 
     @ParameterizedTest
@@ -69,6 +79,8 @@ class GpgArgumentsTest {
                 "--sign f|either a detached or a clear signature",
                 "-bt f|leave out --textmode",
                 "-b --digest-algo SHA1 f|takes SHA256",
+                "-b --personal-digest-preferences SHA1,MD5 f|must have SHA256",
+                "-b --weak-digest sha256 f|forbids SHA256",
                 "-b --local-user= f|name is empty",
                 "--quick-sign-key F|a secret key of this machine",
                 "--edit-k F|a secret key of this machine",
@@ -84,11 +96,89 @@ class GpgArgumentsTest {
         CliException refusal = assertThrows(CliException.class, () -> {
             GpgArguments gpg = read(line);
             assertEquals(Kind.SIGNS, gpg.command());
-            gpg.hash();
-            gpg.signers();
+            gpg.requireNotWeak(gpg.preferred(Sha2.SHA256));
+            gpg.hash("");
+            gpg.signers(false);
             gpg.format();
         });
         assertTrue(String.valueOf(refusal.getMessage()).contains(cause), refusal::getMessage);
+    }
+
+    /** A semicolon in the file ends a line, and ~ is the user's home. */
+    private GpgArguments withFile(String file, String content, String line) throws IOException {
+        Files.createDirectories(home.resolve(file).getParent());
+        Files.writeString(home.resolve(file), content.replace(";", "\r\n"));
+        GpgArguments gpg = new GpgArguments(Stream.of(line.split(" ", -1))
+                .map(word -> word.replace("~", home.toString()))
+                .toList());
+        gpg.readFile(Map.of("HOME", home.toString()));
+        return gpg;
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "own|local-user K!;  armor ;# no-armor;;digest-algo \"SHA512\"|--options ~/own -b|openpgp [K!] sha512",
+                "own|local-user A B;armor;digest-algo H10|--no-armor --digest-algo SHA384 -bu L --options ~/own|openpgp-binary [A B, L] sha384",
+                "own|armor|--no-options --options ~/own -b|openpgp-binary [] ",
+                ".gnupg/gpg.conf|default-key K;armor;encrypt-to L;group a=b;fingerprint|-b|openpgp [K] ",
+                ".gnupg/gpg.conf|default-key K|-bu L|openpgp-binary [L] ",
+                ".gnupg/gpg.conf|armor;comment x|-b --no-options|openpgp-binary [] ",
+                ".gnupg/gpg.conf|armor|-b --homedir ~/other|openpgp-binary [] ",
+                "other/gpg.conf-2|armor|-b --homedir ~/other|openpgp [] "
+            })
+    void a_file_of_options_is_followed_and_the_line_comes_after_it(
+            String file, String content, String line, String expected) throws IOException {
+        GpgArguments gpg = withFile(file, content, line);
+        assertEquals(Kind.SIGNS, gpg.command());
+        assertEquals(expected, (gpg.format() + " " + gpg.signers(false) + " " + gpg.hash("")).strip());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "armor;sig-notation a@b=c|\"sig-notation\" in line 2 of",
+                "default-sig-expire 1y|cannot follow it",
+                "local-usr K|is unknown",
+                "armo|is unknown",
+                "armor yes|takes no value",
+                "local-user|needs a value",
+                "clearsign|is a command"
+            })
+    void a_line_that_cannot_be_followed_stops_a_signature_but_no_listing(String content, String cause)
+            throws IOException {
+        CliException refusal = assertThrows(CliException.class, () -> withFile(".gnupg/gpg.conf", content, "-b"));
+        assertTrue(String.valueOf(refusal.getMessage()).contains(cause), refusal::getMessage);
+        assertEquals(
+                "0xlong",
+                withFile(".gnupg/gpg.conf", content + ";keyid-format 0xLONG", "-K")
+                        .keyIdFormat());
+    }
+
+    @Test
+    void the_commands_own_options_come_before_a_files_defaults_and_must_agree_with_the_line() throws IOException {
+        GpgArguments gpg = withFile(".gnupg/gpg.conf", "default-key K;digest-algo SHA1", "-b");
+        assertEquals("[] sha384", gpg.signers(true) + " " + gpg.hash("sha384"));
+        assertThrows(CliException.class, () -> read("-b --digest-algo SHA512").hash("sha384"));
+    }
+
+    @Test
+    void the_first_preferred_hash_that_the_key_takes_is_used() {
+        GpgArguments gpg = read("-b --personal-digest-preferences SHA1,SHA384,H10");
+        assertEquals(Sha2.SHA384, gpg.preferred(Sha2.SHA256));
+        assertEquals(Sha2.SHA512, gpg.preferred(Sha2.SHA512));
+        assertEquals(Sha2.SHA256, read("-b --personal-digest-preferences none").preferred(Sha2.SHA256));
+    }
+
+    @Test
+    void a_passphrase_before_the_data_is_recognised_in_both_forms() {
+        assertEquals(
+                List.of(true, true, false),
+                Stream.of("-b --passphrase-fd 0", "-b --passphrase-file /dev/stdin", "-b --passphrase-file p")
+                        .map(line -> read(line).hasPassphraseInInput())
+                        .toList());
     }
 
     @Test

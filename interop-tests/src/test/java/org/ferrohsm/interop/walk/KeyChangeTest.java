@@ -172,6 +172,21 @@ class KeyChangeTest extends SignedFilesFixture {
     }
 
     @Test
+    void the_stand_in_follows_a_file_of_options_and_names_it_in_a_refusal() throws Exception {
+        String gpg = "key gpg --pin env:PIN -- --options {} -o OUT -b IN";
+        assertEquals(
+                List.of("old"),
+                signedBy(gpg, file("conf", "local-user repo@1\narmor\npersonal-digest-preferences SHA512\n")));
+        assertTrue(Files.readString(folder.resolve("out")).startsWith("-----BEGIN PGP SIGNATURE"));
+
+        Path other = file("other", "default-key nobody\n");
+        refused(
+                node.run("key gpg --pin env:PIN -- --options {} -b {}", other, other),
+                other + " has set --default-key");
+        refused(node.run("key gpg --pin env:PIN -- --export-options export-minimal --export repo"), "whole");
+    }
+
+    @Test
     void the_old_signature_stays_until_there_is_a_new_one() throws Exception {
         Path text = file("Release", "again");
         Path out = file("Release.sig", "the old one");
