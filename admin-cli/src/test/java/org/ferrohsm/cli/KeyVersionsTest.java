@@ -63,7 +63,13 @@ class KeyVersionsTest extends LineTest {
     })
     void a_rotated_key_keeps_its_variant_and_its_use(String typed, String type, String variant, String use) {
         assertContains(user("key generate --label app --type " + typed).out(), variant);
-        user("key rotate app --yes");
+        assertContains(
+                user("key rotate app --yes").out(),
+                "Done: rotate the key \"app\": add version 2; retire version 1 and keep it as \"app@1\".");
+        for (String verb : List.of("key list", "key show app")) {
+            String shown = user(verb).out();
+            assertTrue(shown.contains("  " + variant) && !shown.matches("(?s).*(CKK_|VARIANT).*"), shown);
+        }
 
         JsonNode key = user("key list --json").json().findParents("variant").stream()
                 .filter(each -> each.get("class").asText().equals("private")

@@ -4,6 +4,7 @@ package org.ferrohsm.cli.key;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
@@ -14,6 +15,7 @@ import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.cli.output.TextOutput;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.crypto.object.KeyState;
 import org.jspecify.annotations.Nullable;
@@ -60,9 +62,7 @@ public final class KeyList extends Verb {
             List<Map<String, Object>> rows =
                     found.stream().map(StoredKey::fields).toList();
             List<String> columns = new ArrayList<>(List.of("class", "type", "label", "id", "usage", "state"));
-            if (rows.stream().anyMatch(row -> row.containsKey("variant"))) {
-                columns.add(columns.indexOf("type") + 1, "variant");
-            }
+            rows.forEach(row -> nameType(invocation, row));
             if (rows.stream().anyMatch(row -> row.containsKey("heldFor"))) {
                 columns.addAll(List.of("heldFor", "lastFetch", "fetchedWith"));
             }
@@ -72,5 +72,18 @@ public final class KeyList extends Verb {
             }
         }
         return ExitCode.OK;
+    }
+
+    /** People read a type as {@code key generate} takes it. JSON keeps its two fields, which scripts compare. */
+    static void nameType(Invocation invocation, Map<String, Object> fields) {
+        if (invocation.output() instanceof TextOutput) {
+            String type = String.valueOf(fields.getOrDefault("variant", fields.get("type")));
+            fields.remove("variant");
+            fields.put(
+                    "type",
+                    type.startsWith("CKK_")
+                            ? type.replace("CKK_", "").toLowerCase(Locale.ROOT).replace('_', '-')
+                            : type);
+        }
     }
 }

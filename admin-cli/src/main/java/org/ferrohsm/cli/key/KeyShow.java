@@ -60,6 +60,7 @@ public final class KeyShow extends Verb {
                                     .orElseGet(() -> Card.names(group.members())));
                 }
             });
+            KeyList.nameType(invocation, fields);
             invocation.output().details(fields);
         }
         return ExitCode.OK;
