@@ -5,11 +5,22 @@ package org.ferrohsm.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.time.Instant;
+import java.util.Date;
 import java.util.List;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.cli.pki.PemText;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A key has one certificate, and an import stores all of a file once, or nothing. */
 class CertImportTest extends LineTest {
@@ -97,6 +108,37 @@ class CertImportTest extends LineTest {
                 user(ExitCode.INVALID, "cert import %root.pem --label web").err(),
                 "no certificate in the file is for that key");
         assertEquals(List.of("root"), certificates());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2001, 2002, Warning: the certificate of CN=dated expired at 2002-01-01",
+        "2101, 2102, Warning: the certificate of CN=dated is not valid before 2101-01-01",
+        "2001, 2102, ''"
+    })
+    void an_import_warns_of_a_certificate_that_is_not_valid_now(String from, String until, String warning)
+            throws Exception {
+        KeyPair pair = KeyPairGenerator.getInstance("Ed25519", "SunEC").generateKeyPair();
+        X500Name name = new X500Name("CN=dated");
+        byte[] certificate = new JcaX509v3CertificateBuilder(
+                        name, BigInteger.ONE, newYear(from), newYear(until), name, pair.getPublic())
+                .build(new JcaContentSignerBuilder("Ed25519").build(pair.getPrivate()))
+                .getEncoded();
+        Files.writeString(folder.resolve("dated.pem"), PemText.write("CERTIFICATE", certificate));
+        Files.writeString(
+                folder.resolve("key.pem"),
+                PemText.write("PRIVATE KEY", pair.getPrivate().getEncoded()));
+        join("both.pem", "key.pem", "dated.pem");
+
+        for (String line : List.of("cert import %dated.pem", "key import %both.pem", "cert import %dated.pem --json")) {
+            String remarks = user(line).err();
+            assertContains(remarks, warning);
+            assertEquals(warning.isEmpty(), !remarks.contains("Warning"), remarks);
+        }
+    }
+
+    private static Date newYear(String year) {
+        return Date.from(Instant.parse(year + "-01-01T00:00:00Z"));
     }
 
     @Test

@@ -9,10 +9,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.PinOption;
+import org.ferrohsm.cli.command.StoredKey;
 import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
@@ -23,10 +25,13 @@ import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.cli.pki.PemText;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.NamedKeyOperations;
 import org.ferrohsm.core.admin.NamedKeyOperations.Found;
+import org.ferrohsm.core.admin.NamedKeyOperations.Page;
 import org.ferrohsm.core.openpgp.OpenPgpCertificate;
 import org.ferrohsm.core.openpgp.OpenPgpKey;
 import org.ferrohsm.core.openpgp.Packets;
+import org.ferrohsm.core.openpgp.Revocation;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -65,7 +70,7 @@ public final class CertImport extends Verb {
     protected ExitCode run() {
         byte[] content = TextFile.bytes(file);
         if (Packets.isOpenPgp(content)) {
-            importOpenPgp(OpenPgpCertificate.read(content));
+            importOpenPgp(content);
             return ExitCode.OK;
         }
         List<byte[]> certificates = PemText.certificates(content, file.toString());
@@ -78,6 +83,7 @@ public final class CertImport extends Verb {
             CertificateImport work = new CertificateImport(invocation, hsm, session, bundle);
             work.plan(label);
             List<String> statements = work.apply();
+            work.warnings().forEach(invocation::remark);
             invocation
                     .output()
                     .statement(statements, Map.of("certificates", certificates.size(), "stored", work.stored()));
@@ -85,9 +91,40 @@ public final class CertImport extends Verb {
         return ExitCode.OK;
     }
 
-    private void importOpenPgp(OpenPgpCertificate certificate) {
+    /** The stored certificate that a revocation is for, with that. A bare signature has no public key by which to look it up. */
+    private OpenPgpCertificate revoked(Hsm hsm, Session session, Revocation revocation) {
+        NamedKeyOperations named = hsm.admin().named();
+        for (Optional<Long> from = Optional.of(0L); from.isPresent(); ) {
+            Page page = named.list(session.handle(), from.get());
+            Optional<OpenPgpCertificate> found = page.keys().stream()
+                    .flatMap(key -> key.versions().stream())
+                    .filter(version -> !version.isHidden()
+                            && StoredKey.read(session, version.handle())
+                                    .known()
+                                    .filter(OpenPgpKey::supports)
+                                    .isPresent())
+                    .flatMap(version -> named.openPgpCertificate(session.handle(), version.id()).stream())
+                    .map(text -> OpenPgpCertificate.read(text.getBytes(US_ASCII)))
+                    .filter(revocation::isFor)
+                    .findFirst();
+            if (found.isPresent()) {
+                return revocation.appliedTo(found.get());
+            }
+            from = page.next();
+        }
+        throw new CliException(
+                ExitCode.NOT_FOUND,
+                file + " revokes an OpenPGP key, but no key outside the token's archive and trash has its certificate");
+    }
+
+    private void importOpenPgp(byte[] content) {
+        Optional<Revocation> revocation = Revocation.read(content, file.toString());
+        // A damaged file is refused before anybody is asked for a PIN.
+        Optional<OpenPgpCertificate> whole =
+                revocation.isPresent() ? Optional.empty() : Optional.of(OpenPgpCertificate.read(content));
         try (Hsm hsm = invocation.open()) {
             Session session = pin.login(invocation, hsm, choice.in(hsm));
+            OpenPgpCertificate certificate = whole.orElseGet(() -> revoked(hsm, session, revocation.orElseThrow()));
             // Copies of a key share its certificate. The subkeys come first, since they limit their primary key.
             Map<OpenPgpKey, Found> keys = new LinkedHashMap<>();
             Stream.concat(
@@ -123,7 +160,10 @@ public final class CertImport extends Verb {
             }
             lines.addAll(
                     OpenPgpNotes.of(OpenPgpCertificate.read(stored.getBytes(US_ASCII)), List.copyOf(keys.keySet())));
-            if (certificate.certifications() > 0) {
+            if (revocation.isPresent()) {
+                lines.add("Users learn of it only once you publish the certificate, which"
+                        + " `ferrohsm key export --format openpgp` writes.");
+            } else if (certificate.certifications() > 0) {
                 lines.add("Not imported: certifications by other keys (" + certificate.certifications() + ").");
             }
             invocation.output().statement(lines, Map.of("certificates", 1, "fingerprint", fingerprint));

@@ -23,6 +23,7 @@ import org.ferrohsm.core.admin.NamedChange;
 import org.ferrohsm.core.admin.NamedKeyOperations.NamedKey;
 import org.ferrohsm.core.admin.NamedKeyOperations.Plan;
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.call.CertificateTemplate;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -43,6 +44,7 @@ final class CertificateImport {
     private final List<CertificatePlace> additions = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
     private final List<String> statements = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
     private int stored;
     private boolean hasChanged;
 
@@ -143,6 +145,11 @@ final class CertificateImport {
         return stored;
     }
 
+    /** A sentence for each certificate of the file that the token now has, and that is not valid at present. */
+    List<String> warnings() {
+        return warnings;
+    }
+
     private void plan(CertificatePlace place) {
         X509Certificate certificate = place.certificate();
         String what = "the certificate of " + place.subject()
@@ -161,6 +168,7 @@ final class CertificateImport {
             statements.add("Kept " + what + ", which is no older than the one in the file.");
             return;
         }
+        X509Text.warningOnDates(certificate, Machine.clock().instant()).ifPresent(warnings::add);
         String rest = what + "." + others(place);
         stored += isPresent ? 0 : 1;
         if (place.key().isPresent()) {

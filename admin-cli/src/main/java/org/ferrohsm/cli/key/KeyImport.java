@@ -33,6 +33,7 @@ import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.cli.pki.CertificateChains;
 import org.ferrohsm.cli.pki.KeyFile;
 import org.ferrohsm.cli.pki.OpenPgpKeyFile;
+import org.ferrohsm.cli.pki.X509Text;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.admin.KeyType;
 import org.ferrohsm.core.admin.KeyUsage;
@@ -115,6 +116,8 @@ public final class KeyImport extends Verb {
     @Nullable
     String primary;
 
+    private boolean hasReadPassphrase;
+
     KeyImport(Invocation invocation) {
         super(invocation);
     }
@@ -139,15 +142,17 @@ public final class KeyImport extends Verb {
                 .build();
         if (Packets.isOpenPgp(content)) {
             importOpenPgp(content, name, uses, secret);
-            return ExitCode.OK;
-        }
-        if (primary != null) {
+        } else if (primary != null) {
             throw new CliException(ExitCode.USAGE, "--primary is only for OpenPGP keys, and " + file + " has none");
+        } else {
+            KeyFile.publicKeyAlone(content, file.toString())
+                    .ifPresentOrElse(
+                            publicKey -> importPublic(publicKey, name, uses, open),
+                            () -> importPrivate(content, name, uses, secret));
         }
-        KeyFile.publicKeyAlone(content, file.toString())
-                .ifPresentOrElse(
-                        publicKey -> importPublic(publicKey, name, uses, open),
-                        () -> importPrivate(content, name, uses, secret));
+        if (passphrase != null && !hasReadPassphrase) {
+            invocation.remark("The key in " + file + " is not encrypted, so --passphrase was not used.");
+        }
         return ExitCode.OK;
     }
 
@@ -174,6 +179,7 @@ public final class KeyImport extends Verb {
     }
 
     private SecretBytes passphrase() {
+        hasReadPassphrase = true;
         return invocation.pins().current(passphrase, "passphrase of " + file, "--passphrase");
     }
 
@@ -210,7 +216,13 @@ public final class KeyImport extends Verb {
                             NamedChange.create(name, halves.privateKey(), Optional.of(halves.publicKey()))
                                     .withChain(inFile.isEmpty() ? waiting(session, related, halves) : inFile),
                             confirmation);
-            List<String> rest = found.besides(hasCertificate(session, outcome, inFile) ? inFile : List.of());
+            List<byte[]> stored = hasCertificate(session, outcome, inFile) ? inFile : List.of();
+            List<String> rest = found.besides(stored);
+            stored.stream()
+                    .flatMap(each -> X509Text.warningOnDates(
+                            X509Text.read(each), Machine.clock().instant())
+                            .stream())
+                    .forEach(invocation::remark);
             remarkOnLimits(hsm, token, session, outcome, halves);
             report(outcome, session, token, copies(related, outcome), rest);
         }

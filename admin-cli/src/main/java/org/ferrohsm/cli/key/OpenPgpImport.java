@@ -4,6 +4,7 @@ package org.ferrohsm.cli.key;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,7 +50,8 @@ final class OpenPgpImport {
             Invocation invocation, OpenPgpKeyFile file, String label, @Nullable String primaryLabel, Template asked) {
         this.invocation = invocation;
         certificate = file.certificate();
-        OpenPgpKey signing = file.signingKey(Machine.clock().instant());
+        Instant now = Machine.clock().instant();
+        OpenPgpKey signing = primaryLabel == null ? file.chosenKey(now) : file.signingKey(now);
         parts.add(new Part(label, signing, file.halves(signing, asked)));
         if (primaryLabel != null) {
             if (signing.equals(certificate.key()) || primaryLabel.equals(label) || asked.get(Cka.CKA_ID) != null) {

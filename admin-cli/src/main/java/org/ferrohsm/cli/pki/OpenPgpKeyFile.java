@@ -53,6 +53,7 @@ public final class OpenPgpKeyFile implements AutoCloseable {
     private final Map<OpenPgpKey, SecretKeyPacket> secrets = new HashMap<>();
     private final List<String> others = new ArrayList<>();
     private final @Nullable String entry;
+    private final boolean hasOtherKeys;
     private final List<char[]> passphrases = new ArrayList<>();
 
     /**
@@ -67,6 +68,7 @@ public final class OpenPgpKeyFile implements AutoCloseable {
         this.passphrase = passphrase;
         this.entry = entry;
         List<List<ContainedPacket>> all = split(Packets.parse(content, "PRIVATE KEY", name));
+        hasOtherKeys = all.size() > 1;
         List<ContainedPacket> chosen = all.get(choose(all));
         certificate = OpenPgpCertificate.of(chosen.stream()
                 .map(each -> each instanceof SecretKeyPacket secret ? secret.getPublicKeyPacket() : each)
@@ -118,8 +120,18 @@ public final class OpenPgpKeyFile implements AutoCloseable {
                                 + ": choose with --entry among "
                                 + all.stream()
                                         .limit(20)
-                                        .map(each -> primaryOf(each).fingerprint())
+                                        .map(OpenPgpKeyFile::fingerprints)
                                         .collect(Collectors.joining(", "))));
+    }
+
+    private static String fingerprints(List<ContainedPacket> packets) {
+        String subkeys = packets.stream()
+                .skip(1)
+                .flatMap(packet -> publicPart(packet).stream())
+                .limit(20)
+                .map(key -> new OpenPgpKey(key).fingerprint())
+                .collect(Collectors.joining(", "));
+        return primaryOf(packets).fingerprint() + (subkeys.isEmpty() ? "" : " (or its subkeys " + subkeys + ")");
     }
 
     private static OpenPgpKey primaryOf(List<ContainedPacket> packets) {
@@ -136,6 +148,24 @@ public final class OpenPgpKeyFile implements AutoCloseable {
     /** Without what other keys have signed. */
     public OpenPgpCertificate certificate() {
         return certificate.selfSigned();
+    }
+
+    /**
+     * The key that the entry names, or else the {@link #signingKey}. Among several keys, a primary key that cannot sign files here
+     * stands for its certificate.
+     */
+    public OpenPgpKey chosenKey(Instant now) {
+        OpenPgpKey primary = certificate.key();
+        if (entry == null
+                || !primary.isNamed(entry)
+                || (hasOtherKeys && (obstacle(primary).isPresent() || !certificate.isForSigning(primary)))) {
+            return signingKey(now);
+        }
+        if (obstacle(primary).isPresent()) {
+            throw new CliException(
+                    ExitCode.INVALID, "--entry names " + leftOut(primary) + ". Name a subkey, or leave out --entry");
+        }
+        return primary;
     }
 
     /** The key that gpg would sign with, unless the entry names a subkey: the newest subkey that can, or else the primary key. */

@@ -12,6 +12,7 @@ import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -40,6 +41,7 @@ import org.bouncycastle.asn1.x509.TBSCertificate;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.OutsideText;
+import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.text.DistinguishedName;
@@ -222,5 +224,19 @@ public final class X509Text {
             throw Fault.DATA_INVALID.because(
                     name + " is not a valid certificate file; for PKCS#12 (.p12, .pfx), use `ferrohsm key import`", e);
         }
+    }
+
+    /** A warning if a certificate has expired, or is not valid yet. */
+    public static Optional<String> warningOnDates(X509Certificate certificate, Instant now) {
+        String start = "Warning: the certificate of "
+                + PlainText.line(certificate.getSubjectX500Principal().getName());
+        Instant from = certificate.getNotBefore().toInstant();
+        Instant until = certificate.getNotAfter().toInstant();
+        if (now.isAfter(until)) {
+            return Optional.of(start + " expired at " + until + ", so peers refuse it: import a newer one.");
+        }
+        return now.isBefore(from)
+                ? Optional.of(start + " is not valid before " + from + ", and peers refuse it until then.")
+                : Optional.empty();
     }
 }

@@ -35,7 +35,7 @@ final class CertificateReader {
         if (packets.isEmpty() || !(packets.get(0) instanceof PublicKeyPacket first) || !isPrimaryKey(first)) {
             throw invalid(
                     !packets.isEmpty() && packets.get(0) instanceof SignaturePacket
-                            ? "is only a signature. If that revokes a key, import it into gpg, and export the key"
+                            ? "is only a signature. If that revokes a key, import it with `ferrohsm cert import`"
                             : "does not begin with a public key: export it with `gpg --export`");
         }
         if (first.getVersion() != PublicKeyPacket.VERSION_4) {

@@ -34,6 +34,7 @@ public final class Packets {
     private static final Pattern HEADER = Pattern.compile("(?m)^[ >]*+[A-Za-z]++: .*$");
     private static final Set<Integer> FIRST_BYTES = Set.of(0x94, 0x95, 0x98, 0x99, 0xc5, 0xc6);
     private static final Set<Integer> FIRST_BYTES_OF_SECRET = Set.of(0x94, 0x95, 0xc5);
+    private static final Set<Integer> FIRST_BYTES_OF_SIGNATURE = Set.of(0x88, 0x89, 0xc2);
     private static final Set<Integer> OF_KEYS = Set.of(
             PacketTags.PUBLIC_KEY,
             PacketTags.PUBLIC_SUBKEY,
@@ -46,9 +47,9 @@ public final class Packets {
 
     private Packets() {}
 
-    /** Whether a file has OpenPGP's armor, or begins with the packet of a key. */
+    /** Whether a file has OpenPGP's armor, or begins with the packet of a key or a signature. */
     public static boolean isOpenPgp(byte[] file) {
-        return isBinaryKey(file) || text(file).contains(BEGIN);
+        return isBinaryKey(file) || isBinarySignature(file) || text(file).contains(BEGIN);
     }
 
     /** The same for secret keys. */
@@ -58,6 +59,26 @@ public final class Packets {
                 : text(file).contains(BEGIN + "PRIVATE KEY");
     }
 
+    /** Whether a file begins with the packet of a signature of version 4. Text can have the same first byte. */
+    private static boolean isBinarySignature(byte[] file) {
+        if (file.length < 4 || !FIRST_BYTES_OF_SIGNATURE.contains(file[0] & 0xff)) {
+            return false;
+        }
+        boolean isLong = file[0] == (byte) 0x89 || (file[0] == (byte) 0xc2 && (file[1] & 0xff) >= 192);
+        return file[isLong ? 3 : 2] == SignaturePacket.VERSION_4;
+    }
+
+    /** The packets of a certificate or of a revocation certificate, which Sequoia can write with the armor of a signature. */
+    static List<ContainedPacket> parsePublic(byte[] file, String name) {
+        String text = text(file);
+        if (text.contains("\n:" + BEGIN + "PUBLIC KEY")) {
+            throw Fault.DATA_INVALID.because(name + " is a revocation certificate that gpg has guarded against"
+                    + " accidents: to revoke the key for good, remove the colon before its -----BEGIN line");
+        }
+        boolean isSignature = text.contains(BEGIN + "SIGNATURE") && !text.contains(" KEY BLOCK-----");
+        return parse(file, isSignature ? "SIGNATURE" : "PUBLIC KEY", name);
+    }
+
     private static boolean isBinaryKey(byte[] file) {
         return file.length > 0 && FIRST_BYTES.contains(file[0] & 0xff);
     }
@@ -65,7 +86,7 @@ public final class Packets {
     /**
      * The keys, user IDs and signatures of a file, with or without armor.
      *
-     * @param kind the blocks of armor to read, PUBLIC KEY or PRIVATE KEY
+     * @param kind the blocks of armor to read, PUBLIC KEY, PRIVATE KEY or SIGNATURE
      * @param name the file's, for messages
      * @throws HsmException DATA_INVALID
      */
@@ -74,7 +95,7 @@ public final class Packets {
             throw Fault.DATA_INVALID.because(
                     name + " has more than 1 MiB: export it with `gpg --export-options export-clean`");
         }
-        byte[] binary = isBinaryKey(file) ? file : withoutArmor(text(file), kind, name);
+        byte[] binary = isBinaryKey(file) || isBinarySignature(file) ? file : withoutArmor(text(file), kind, name);
         List<ContainedPacket> packets = new ArrayList<>();
         try {
             BCPGInputStream in = new BCPGInputStream(new ByteArrayInputStream(binary));
@@ -102,7 +123,7 @@ public final class Packets {
 
     /** The checksum is optional (RFC 9580 section 6.1), and signatures show damage better. */
     private static byte[] withoutArmor(String plain, String kind, String name) {
-        String[] blocks = plain.split(BEGIN + kind + " BLOCK-----", -1);
+        String[] blocks = plain.split(BEGIN + kind + (kind.endsWith("KEY") ? " BLOCK-----" : "-----"), -1);
         if (blocks.length == 1) {
             throw Fault.DATA_INVALID.because(name + " has no PGP " + kind + " BLOCK"
                     + (plain.contains(BEGIN + "PRIVATE KEY")

@@ -10,8 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,13 +26,26 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.bouncycastle.bcpg.ContainedPacket;
+import org.bouncycastle.bcpg.SecretKeyPacket;
 import org.ferrohsm.client.Cryptoki;
+import org.ferrohsm.client.Session;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.ck.Cku;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.ApproverFiles;
+import org.ferrohsm.core.openpgp.OpenPgpKey;
+import org.ferrohsm.core.openpgp.Packets;
+import org.ferrohsm.core.secret.SecretBytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** OpenPGP keys that come from gpg and Sequoia, and change over the years. gpgv and sqv judge. */
 @Tag("slow")
@@ -274,6 +289,123 @@ class OpenPgpKeysTest {
         says(node.run("approval show {}", requestOf(node.asUser("key destroy main --yes"))), "\"main\"");
         says(node.asUser("policy explain destroy --label main"), "own quorum");
         node.asUser("key destroy own --yes").succeeded();
+    }
+
+    @Test
+    void an_entry_is_imported_or_refused_and_never_replaced_by_another_key() throws Exception {
+        Path secret = SEEDS.resolve("gpg-sha1.seed");
+        String primary = primaryOf(secret);
+        says(node.asUser("key import {} --label main --entry {}", secret, primary), "the primary key " + primary);
+        Answer both = node.asUser("key import {} --label sub --primary main --entry {}", secret, primary);
+        says(both, "Imported the subkey");
+
+        Path offline = SEEDS.resolve("gpg-offline-primary.seed");
+        refused(node.asUser("key import {} --label other --entry {}", offline, primaryOf(offline)), "is offline");
+        says(node.asUser("key import {} --label other --passphrase env:PHRASE", offline), "--passphrase was not used");
+    }
+
+    private static String primaryOf(Path secret) throws Exception {
+        SecretKeyPacket first = (SecretKeyPacket)
+                Packets.parse(Files.readAllBytes(secret), "PRIVATE KEY", "seed").get(0);
+        return new OpenPgpKey(first.getPublicKeyPacket()).fingerprint();
+    }
+
+    @Test
+    void each_step_that_ends_a_key_names_its_fingerprint_and_the_consequence() throws Exception {
+        node.asUser("key import {} --label sub --primary main", WITH_PHOTO).succeeded();
+        String name = "the OpenPGP key " + primaryOf(WITH_PHOTO);
+
+        Answer rotation = node.asUser("key rotate sub");
+        says(rotation, "Warning: this key belongs to " + name);
+        says(rotation, name + " then never signs again");
+        says(rotation, "the new version has no OpenPGP certificate");
+        says(node.asUser("key compromise sub@1 --yes"), name + " until you revoke it with `ferrohsm openpgp revoke-");
+        says(node.asUser("key retire main --yes"), name + " then never signs files");
+        says(node.asUser("key archive main"), "cannot renew or revoke " + name);
+        node.asUser("key recall main").succeeded();
+        says(node.asUser("key compromise main --yes"), "users still trust " + name);
+        says(node.asUser("key destroy main --yes"), "never renew or revoke " + name);
+
+        node.asUser("key import {} --label copy", SEEDS.resolve("gpg-nistp256.seed"))
+                .succeeded();
+        node.asUser("key import {} --label original", SEEDS.resolve("gpg-nistp256.seed"))
+                .succeeded();
+        assertFalse(node.asUser("key destroy copy --yes").succeeded().text().contains("OpenPGP"));
+        node.asUser("openpgp revoke original --reason compromised --yes").succeeded();
+        assertFalse(node.asUser("key destroy original --yes").succeeded().text().contains("OpenPGP"));
+    }
+
+    @Test
+    void a_job_skips_a_published_key_and_goes_on_with_the_others() throws Exception {
+        now = Instant.now();
+        node.asUser("key generate --type ed25519 --label plain").succeeded();
+        node.asUser("key generate --type ed25519 --label main").succeeded();
+        node.asUser("key export main --format openpgp --user-id Acme --out {}", node.file("main.asc"))
+                .succeeded();
+        String fingerprint = read(certificate("main")).key().fingerprint();
+        now = now.plus(Duration.ofDays(2));
+
+        refused(node.asUser("job start rotate --older-than 1d"), fingerprint);
+        sign("main").succeeded();
+        says(node.asUser("key show plain@1"), "retired");
+
+        node.asUser("key retire main --yes").succeeded();
+        now = now.plus(Duration.ofDays(2));
+        refused(node.asUser("job start archive --older-than 1d"), fingerprint);
+        says(node.asUser("key list --state archived"), "plain@1");
+        says(node.asUser("key show main"), "retired");
+    }
+
+    @Test
+    void approvers_read_what_a_rotation_or_a_programs_destruction_ends() throws Exception {
+        node.asUser("key import {} --label release --primary main", WITH_PHOTO).succeeded();
+        String name = "the OpenPGP key " + primaryOf(WITH_PHOTO);
+        applyPolicy();
+
+        says(node.run("approval show {}", requestOf(node.asUser("key rotate release"))), name + " then never signs");
+        try (Cryptoki daemon = node.connect()) {
+            Session session = daemon.open(0);
+            session.login(Cku.CKU_USER, SecretBytes.adopt(Node.PIN.getBytes(UTF_8)));
+            long key = session.search(Template.builder()
+                    .put(Cka.CKA_LABEL, "main")
+                    .put(Cka.CKA_CLASS, Cko.CKO_PRIVATE_KEY)
+                    .build())[0];
+            HsmException waits = assertThrows(HsmException.class, () -> session.destroy(key));
+            says(node.run("approval show {}", waits.request()), "never renew or revoke " + name);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SIGNATURE", "PUBLIC KEY BLOCK", "binary", "with its key"})
+    void a_revocation_certificate_revokes_the_stored_one_in_each_form(String form) throws Exception {
+        Path secret = SEEDS.resolve("gpg-nistp256.seed");
+        node.asUser("key import {} --label main", secret).succeeded();
+        node.asUser("openpgp revoke main --reason compromised --yes").succeeded();
+        List<ContainedPacket> packets = Packets.parse(Files.readAllBytes(certificate("main")), "PUBLIC KEY", "");
+        ByteArrayOutputStream bare = new ByteArrayOutputStream();
+        for (ContainedPacket packet : packets.subList(form.equals("with its key") ? 0 : 1, 2)) {
+            bare.writeBytes(packet.getEncoded());
+        }
+        String armored = Packets.armored(bare.toByteArray()).replace("SIGNATURE", form);
+        stop();
+        home = Files.createDirectory(home.resolve("other"));
+        start();
+        Path file = node.write("key.rev", form.equals("binary") ? bare.toByteArray() : armored.getBytes(UTF_8));
+
+        node.asUser("key import {} --label sub", WITH_PHOTO).succeeded();
+        refused(node.asUser("cert import {}", file), "revokes an OpenPGP key, but no key");
+        node.asUser("key import {} --label main", secret).succeeded();
+        release("main");
+        refused(node.asUser("cert import {}", releases.get(0) + ".asc"), "is only a signature");
+        String guarded = "Text\n:" + Packets.armored(bare.toByteArray()).replace("SIGNATURE", "PUBLIC KEY BLOCK");
+        refused(node.asUser("cert import {}", node.write("gpg.rev", guarded.getBytes(UTF_8))), "remove the colon");
+        byte[] forged = bare.toByteArray();
+        forged[forged.length - 1] ^= 1;
+        refused(node.asUser("cert import {}", node.write("forged.rev", forged)), "does not verify");
+
+        says(node.asUser("cert import {}", file), "The key is revoked");
+        refused(sign("main"), "is revoked");
+        assertFalse(verifies("sqv", certificate("main")));
     }
 
     @Test
