@@ -28,6 +28,9 @@ openssl=$(sed -n 's/^source=//p' "$dist/lib/native/libferrohsm-tls.properties" |
 [ -n "$openssl" ] || { echo "libferrohsm-tls.so was not built with the package libssl-dev: install that, and run make clean deb" >&2; exit 1; }
 
 scripts/split.sh "$dist" "$work" "usr/lib/$triplet/pkcs11" lib/systemd/system
+# `server init` edits the configuration, so dpkg would ask about a conffile at every upgrade that changes it. postinst copies this one.
+mkdir -p "$work/ferrohsm/usr/share/ferrohsm"
+mv "$work/ferrohsm/etc/ferrohsm/ferrohsm.conf" "$work/ferrohsm/usr/share/ferrohsm/"
 
 # finish PACKAGE DEPENDS SUMMARY [FIELD...] <DESCRIPTION: adds what every package has, and packs it
 finish() {
@@ -54,9 +57,6 @@ finish() {
     done
     if [ -e "deploy/debian/$1.lintian-overrides" ]; then
         install -D -m 644 "deploy/debian/$1.lintian-overrides" "$package/usr/share/lintian/overrides/$1"
-    fi
-    if [ -d "$package/etc" ]; then
-        (cd "$package" && find etc -type f | sort | sed 's|^|/|') >"$package/DEBIAN/conffiles"
     fi
     find "$package" -type f \( -name '*.so' -o -path '*/bin/*' -o -name ferrohsm-client-check -o -name ferrohsm-private-daemon -o -name softhsm2-util -o -name jspawnhelper -o -name jexec \) \
         ! -name 'libamazon*' ! -name libsqlitejdbc.so -exec sh -c '"$1" --strip-unneeded "$2" 2>/dev/null || true' - "$strip" {} \;

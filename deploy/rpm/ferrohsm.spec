@@ -77,8 +77,9 @@ cp -a "%{work}"/parts/*/. "%{buildroot}"
 
 %pre
 # The daemon's user, whose home has its store and the key that seals it.
+getent group ferrohsm >/dev/null || groupadd --system ferrohsm
 getent passwd ferrohsm >/dev/null ||
-    useradd --system --user-group --home-dir /var/lib/ferrohsm --no-create-home --shell /sbin/nologin ferrohsm
+    useradd --system --gid ferrohsm --home-dir /var/lib/ferrohsm --no-create-home --shell /sbin/nologin ferrohsm
 
 %preun
 if [ "$1" = 0 ]; then

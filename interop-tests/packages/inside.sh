@@ -42,6 +42,7 @@ if [ -d /earlier ]; then
 else
     for package in /release/*.deb; do
         dpkg-deb -R "$package" /unpacked
+        [ ! -d /unpacked/usr/share/ferrohsm ] || echo '# A new comment.' >>/unpacked/usr/share/ferrohsm/ferrohsm.conf
         sed -i -E 's/^Version: .*/&+1/; s/(\(= [^)]*)/\1+1/' /unpacked/DEBIAN/control
         dpkg-deb -Znone -b /unpacked /newer >/dev/null
         rm -r /unpacked
@@ -63,7 +64,11 @@ for user in reader ferrohsm; do
     as $user "until [ -e /stop ]; do $(generate 'key$((++n))') 2>>errors && echo key\$n >>acknowledged; sleep 1; done" &
     programs+=($!)
 done
-apt install /newer/*.deb
+echo 'pin.tries = 9' >>/etc/ferrohsm/ferrohsm.conf
+cp /etc/ferrohsm/ferrohsm.conf /edited.conf
+apt install /newer/*.deb </dev/null
+cmp /edited.conf /etc/ferrohsm/ferrohsm.conf
+[ ! -e /etc/ferrohsm/ferrohsm.conf.dpkg-dist ]
 ferrohsm --version
 dpkg --compare-versions "$earlier" lt "$(dpkg-query -W -f '${Version}' ferrohsm)"
 for user in reader ferrohsm; do
@@ -79,6 +84,7 @@ kill "$(cat /var/lib/ferrohsm/daemon.pid)"
 wait $daemon || true
 rm -r /run/ferrohsm
 [ ! -e /usr/lib/ferrohsm ]
+[ ! -e /etc/ferrohsm ]
 
 echo "After installing again, every acknowledged key is there and the log is intact"
 apt install /newer/*.deb
@@ -93,3 +99,10 @@ done
 
 echo "A program that was compiled against the last release still runs, with the key and the credential from before the upgrade"
 released
+
+echo "A purge keeps the configuration of a server"
+cmp /usr/share/ferrohsm/ferrohsm.conf /etc/ferrohsm/ferrohsm.conf
+cp /edited.conf /etc/ferrohsm/ferrohsm.conf
+touch /etc/ferrohsm/server-init.state
+purge
+cmp /edited.conf /etc/ferrohsm/ferrohsm.conf

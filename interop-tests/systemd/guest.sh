@@ -43,7 +43,7 @@ install_from() {
     for name in ferrohsm ferrohsm-cli; do
         install -D -m 644 /dev/null /usr/lib/ferrohsm/lib/java/$name.classlist
     done
-    dpkg --force-confold -i "$shared/$1"/*.deb >/tmp/dpkg.log 2>&1 || { cat /tmp/dpkg.log; return 1; }
+    dpkg -i "$shared/$1"/*.deb </dev/null >/tmp/dpkg.log 2>&1 || { cat /tmp/dpkg.log; return 1; }
 }
 
 # await TEXT FILE: while the job runs

@@ -13,7 +13,7 @@ tar -C "$1" --exclude=./runtime -cf - . | tar -C "$work/tree" -xf -
 scripts/split.sh "$work/tree" "$work/parts" usr/lib64/pkcs11 usr/lib/systemd/system
 for part in "$work"/parts/*; do
     install -D -m 644 LICENSE "$part/usr/share/licenses/${part##*/}/LICENSE"
-    # The system's folders belong to the system's packages.
+    # The system's folders belong to the system's packages. With noreplace, an upgrade keeps an edited configuration without asking.
     (cd "$part" && find . -type d -path '*ferrohsm*' -printf '%%dir "/%P"\n' -o ! -type d -printf '"/%P"\n') | LC_ALL=C sort |
         sed 's|^"/etc/|%config(noreplace) &|; s|^"/usr/share/doc/|%doc &|; s|^"/usr/share/licenses/|%license &|' >"$work/${part##*/}.files"
 done
