@@ -49,6 +49,19 @@ public final class SealFindings {
         return ifAvailable(() -> List.of(seals.rootFingerprint())).stream().findFirst();
     }
 
+    /** See {@link SealOperations#holders}; empty where {@link #recovery} is. */
+    public static List<String> holders(SealOperations seals, String name) {
+        return ifAvailable(() -> seals.holders(name));
+    }
+
+    /** See {@link SealOperations#nameHolders}; a daemon of an earlier release records none. */
+    public static void nameHolders(SealOperations seals, String name, List<String> holders) {
+        ifAvailable(() -> {
+            seals.nameHolders(name, holders);
+            return holders;
+        });
+    }
+
     /** Empty for a client that is not an officer, and from a daemon that lacks the operation. */
     private static <T> List<T> ifAvailable(Supplier<List<T>> operation) {
         try {

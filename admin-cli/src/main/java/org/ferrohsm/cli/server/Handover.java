@@ -110,7 +110,7 @@ record Handover(ServerSystem system, HsmConfig config, InitState state) {
         if (!hasShares(state)) {
             Path part = folder().resolve(SHARES + ".part");
             Disk.delete(part);
-            List<String> holders = state.words(Item.HOLDERS);
+            List<String> holders = state.holders();
             List<byte[]> shares = SealSecrets.newShares(Integer.parseInt(state.get(Item.THRESHOLD)), holders.size());
             for (int i = 0; i < holders.size(); i++) {
                 Disk.writeSecret(part.resolve(holders.get(i) + ".txt"), shares.get(i));

@@ -4,6 +4,7 @@ package org.ferrohsm.cli.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import org.ferrohsm.core.seal.HolderNames;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -94,6 +95,10 @@ final class InitState {
 
     List<String> words(Item key) {
         return has(key) ? List.of(get(key).split(" ", -1)) : List.of();
+    }
+
+    List<String> holders() {
+        return HolderNames.parse(get(Item.HOLDERS));
     }
 
     boolean has(Item key) {

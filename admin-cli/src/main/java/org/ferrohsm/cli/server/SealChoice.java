@@ -5,6 +5,7 @@ package org.ferrohsm.cli.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.ferrohsm.cli.setup.Questions.wrong;
 
+import org.ferrohsm.core.seal.HolderNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -106,10 +107,23 @@ record SealChoice(ServerSystem system, ServerOptions options, Interview intervie
         }
     }
 
+    private static List<String> holders(String text) {
+        try {
+            return HolderNames.parse(text);
+        } catch (HsmException e) {
+            throw wrong(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Release 1.1.0 split a name with a space into several, and its scripts repeat that name. */
+    private boolean namesSame(String text) {
+        return String.join(" ", holders(text)).equals(String.join(" ", state.holders()));
+    }
+
     /** Only a new store gets shares. {@code areMade} says that it has them, so that the answers cannot change. */
     void askHolders(boolean areMade) {
         if (areMade || state.has(Item.INHERITS)) {
-            if ((options.holders != null && !Interview.names(options.holders).equals(state.words(Item.HOLDERS)))
+            if ((options.holders != null && !namesSame(options.holders))
                     || (options.threshold != null
                             && !options.threshold.toString().equals(state.get(Item.THRESHOLD)))) {
                 throw wrong(
@@ -120,14 +134,14 @@ record SealChoice(ServerSystem system, ServerOptions options, Interview intervie
         }
         interview.ask(
                 "--holders", options.holders, "Who keeps a recovery share? Name three or more people", null, text -> {
-                    List<String> names = Interview.names(text);
+                    List<String> names = holders(text);
                     if (names.size() < 2 || names.size() > MOST_SHARES) {
                         throw wrong("name 2 to " + MOST_SHARES + " people");
                     }
-                    state.set(Item.HOLDERS, String.join(" ", names))
+                    state.set(Item.HOLDERS, HolderNames.join(names))
                             .set(Item.THRESHOLD, Integer.toString(names.size() / 2 + 1));
                 });
-        int count = state.words(Item.HOLDERS).size();
+        int count = state.holders().size();
         if (options.threshold != null) {
             if (options.threshold < 2 || options.threshold > count) {
                 throw wrong("--threshold must be from 2 to " + count + ", the number of holders");

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.server;
 
+import org.ferrohsm.core.boot.ServerMark;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -31,7 +32,7 @@ import org.ferrohsm.core.secret.SecretBytes;
  * on the disk before it. The daemon then adds the other seal itself, which shows that its unit can reach that seal.
  */
 record StoreSetup(Invocation invocation, ServerSystem system, HsmConfig config, InitState state, Handover handover) {
-    static final String RECOVERY = "recovery";
+    static final String RECOVERY = ServerMark.SHARES;
 
     /** Root does not open the file of a store that is known to be there, since the daemon may have it open. */
     static boolean exists(HsmConfig config, InitState state) {
@@ -48,14 +49,14 @@ record StoreSetup(Invocation invocation, ServerSystem system, HsmConfig config, 
     Step create() {
         return new Step(
                 "Create the store " + config.store() + ", with recovery shares for "
-                        + String.join(", ", state.words(Item.HOLDERS)) + ", any " + state.get(Item.THRESHOLD)
+                        + String.join(", ", state.holders()) + ", any " + state.get(Item.THRESHOLD)
                         + " of which open it.",
                 () -> {
                     new Units(system).stopAll();
                     handover.writeShares();
                     try (SecretBytes shares = handover.shares()) {
                         new HsmSeals(config)
-                                .initialize(RECOVERY, Optional.of(SealType.SHARES.toString()), shares, Hsm.actor());
+                                .initialize(RECOVERY, Optional.of(SealType.SHARES.toString()), shares, state.holders(), Hsm.actor());
                     } catch (HsmException e) {
                         throw Hsm.openFailure(e);
                     }

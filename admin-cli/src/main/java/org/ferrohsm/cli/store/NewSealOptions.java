@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.store;
 
+import org.ferrohsm.core.seal.HolderNames;
+import org.ferrohsm.platform.Durable;
+import org.ferrohsm.platform.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,9 +46,72 @@ final class NewSealOptions {
             description = "a new file for one share. Repeat it for each share, 2 to 16 times")
     List<Path> files = new ArrayList<>();
 
-    @Option(names = "--threshold", paramLabel = "N", description = "how many of the shares open the store")
+    @Option(names = "--threshold", paramLabel = "N", description = "how many of the shares open the store (default with --holders: more than half, or as many as before)")
     @Nullable
     Integer threshold;
+
+    @Option(
+            names = "--holders",
+            paramLabel = "NAMES",
+            description = "who keeps each share, separated by commas (default: the names of the files of --share)")
+    @Nullable
+    String holders;
+
+    @Option(
+            names = "--out",
+            paramLabel = "FOLDER",
+            description = "with --holders and instead of --share: where the file NAME.txt of each holder goes")
+    @Nullable
+    Path folder;
+
+    /** The threshold of the shares that the new ones replace; 0 if there are none. */
+    private long earlierThreshold;
+
+    void replaceSharesWith(long earlier) {
+        earlierThreshold = earlier;
+    }
+
+    /** The holders that were named, or else the names of the shares' files, if those can be people's. */
+    List<String> holders() {
+        if (holders != null) {
+            return HolderNames.parse(holders);
+        }
+        List<String> names = files.stream()
+                .map(file -> String.valueOf(file.getFileName()).replaceFirst("\\.(txt|share)$", ""))
+                .toList();
+        boolean areDistinct = names.stream().map(HolderNames::asPerson).distinct().count() == names.size();
+        return areDistinct && names.stream().allMatch(HolderNames::isName) ? names : List.of();
+    }
+
+    /** The file of each share. */
+    List<Path> files() {
+        Path parent = folder;
+        return parent == null
+                ? files
+                : holders().stream().map(name -> parent.resolve(name + ".txt")).toList();
+    }
+
+    int threshold() {
+        if (threshold != null) {
+            return threshold;
+        }
+        return earlierThreshold > 0 ? (int) earlierThreshold : files().size() / 2 + 1;
+    }
+
+    private void requireUsable() {
+        if (holders == null ? (threshold == null || files.isEmpty() || folder != null) : (files.isEmpty() == (folder == null))) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "give --threshold N, and --share FILE for each share; or --holders NAMES, with either --out FOLDER or --share");
+        }
+        if (holders != null && holders().size() != files().size()) {
+            throw new CliException(ExitCode.USAGE, "--holders must name one person for each --share, in the same order");
+        }
+        if (threshold == null && threshold() > files().size()) {
+            throw new CliException(
+                    ExitCode.USAGE, "the threshold is " + threshold() + ": name at least as many holders, or give another --threshold");
+        }
+    }
 
     /** The type that was given, or else the one that these options imply. */
     Optional<String> type(@Nullable String given) {
@@ -56,7 +122,7 @@ final class NewSealOptions {
         if (passphrase != null) {
             types.add("passphrase");
         }
-        if (threshold != null || !files.isEmpty()) {
+        if (threshold != null || !files.isEmpty() || holders != null || folder != null) {
             types.add("shares");
         }
         if (types.size() > 1) {
@@ -83,13 +149,12 @@ final class NewSealOptions {
 
     /** The shares are on their disks before the store depends on them. */
     private void withShares(Invocation invocation, Consumer<SecretBytes> change) {
-        if (threshold == null || files.isEmpty()) {
-            throw new CliException(ExitCode.USAGE, "give --threshold N, and --share FILE for each share");
-        }
+        requireUsable();
         List<Path> written = new ArrayList<>();
-        try (SecretLines shares = Slip39.generate(threshold, files.size(), new SecureRandom());
+        try (SecretLines shares = Slip39.generate(threshold(), files().size(), new SecureRandom());
                 SecretBytes all = shares.text()) {
-            for (Path file : files) {
+            createFolder();
+            for (Path file : files()) {
                 NewFile.writeBytes(file, true, out -> shares.write(written.size(), out));
                 written.add(file);
                 NewFile.sync(file);
@@ -106,6 +171,17 @@ final class NewSealOptions {
         }
     }
 
+    private void createFolder() {
+        if (folder != null && !Files.isDirectory(folder)) {
+            try {
+                PrivateFiles.createFolders(folder);
+                Durable.sync(folder);
+            } catch (IOException e) {
+                throw new CliException(ExitCode.USAGE, "cannot create the folder " + folder + ": choose another with --out");
+            }
+        }
+    }
+
     private static void delete(Invocation invocation, Path file) {
         try {
             Files.delete(file);
@@ -116,9 +192,9 @@ final class NewSealOptions {
 
     /** What to do with the shares, if there are any. */
     List<String> advice() {
-        return files.isEmpty()
+        return files().isEmpty()
                 ? List.of()
-                : List.of("Any " + threshold + " of the " + files.size()
-                        + " shares open the store. Give each to a different person, and leave none on this machine.");
+                : List.of("Any " + threshold() + " of the " + files().size() + " shares" + (folder == null ? "" : " in " + folder)
+                        + " open the store. Give each to a different person, and leave none on this machine.");
     }
 }

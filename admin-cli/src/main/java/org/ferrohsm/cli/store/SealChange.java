@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.store;
 
+import org.ferrohsm.core.config.ConfigKey;
+import org.ferrohsm.core.text.ShellCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -72,13 +74,46 @@ abstract class SealChange extends Verb {
         return hsm.admin().seals();
     }
 
-    String existingType(SealOperations seals) {
+    /** Adds the seal or {@code replaces} its key, and returns what to do with any shares. */
+    List<String> put(SealOperations seals, NewSealOptions options, Optional<String> type, boolean replaces) {
+        options.withSecret(invocation, type, secret -> {
+            if (options.holders != null) {
+                seals.putShares(name, replaces, options.holders(), secret);
+            } else if (replaces) {
+                seals.rotate(name, secret);
+            } else {
+                seals.add(name, type, secret);
+            }
+        });
+        if (options.files().isEmpty()) {
+            return List.of();
+        }
+        if (options.holders == null && !options.holders().isEmpty()) {
+            // These are not part of the request, so that its repetition can use other files.
+            SealFindings.nameHolders(seals, name, options.holders());
+        }
+        List<String> advice = new ArrayList<>(options.advice());
+        advice.add(holdersLine(SealFindings.holders(seals, name)));
+        invocation.config().values().words(ConfigKey.BACKUP_TO).stream().limit(1).forEach(place -> {
+            ShellCommand verify = ShellCommand.of("ferrohsm backup verify").argument(place);
+            options.files().stream().limit(options.threshold()).forEach(file -> verify.option("--secret", "file:" + file));
+            advice.add("Before you hand them out, check that they open the backups: " + verify + ".");
+        });
+        return advice;
+    }
+
+    static String holdersLine(List<String> holders) {
+        return holders.isEmpty()
+                ? "The store does not know who holds them, so it cannot warn when a holder leaves. --holders names them."
+                : "Their holders are recorded as " + String.join(", ", holders) + ".";
+    }
+
+    SealOperations.Seal existing(SealOperations seals) {
         return seals.status().seals().stream()
                 .filter(seal -> seal.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new CliException(
-                        ExitCode.NOT_FOUND, "the store has no seal named " + name + ": see `ferrohsm seal status`"))
-                .type();
+                        ExitCode.NOT_FOUND, "the store has no seal named " + name + ": see `ferrohsm seal status`"));
     }
 
     /** {@code seal init}. */
@@ -106,11 +141,14 @@ abstract class SealChange extends Verb {
             Optional<String> chosen = options.type(type);
             AtomicReference<HsmSeals.Created> result = new AtomicReference<>();
             options.withSecret(
-                    invocation, chosen, secret -> result.set(seals.initialize(name, chosen, secret, Hsm.actor())));
+                    invocation, chosen, secret -> result.set(seals.initialize(name, chosen, secret, options.holders(), Hsm.actor())));
             HsmSeals.Created created = Objects.requireNonNull(result.get());
             List<String> lines = new ArrayList<>(List.of(
                     "Created the store with the seal " + name + ". Add a second seal in case this one is lost."));
             lines.addAll(options.advice());
+            if (!options.files().isEmpty()) {
+                lines.add(holdersLine(options.holders()));
+            }
             lines.add(Safekeeping.auditKey(created.auditKey().toString()));
             return report(lines, new Safekeeping(List.of(created.seal())), created.warnings());
         }
@@ -153,8 +191,7 @@ abstract class SealChange extends Verb {
                             "Added the seal " + name + " without opening it. Start a node to see that it works.",
                             List.of());
                 }
-                options.withSecret(invocation, chosen, secret -> seals.add(name, chosen, secret));
-                return done(seals, "Added the seal " + name + ".", options.advice());
+                return done(seals, "Added the seal " + name + ".", put(seals, options, chosen, false));
             }
         }
     }
@@ -175,9 +212,11 @@ abstract class SealChange extends Verb {
         protected ExitCode run() {
             try (Hsm hsm = invocation.openWithoutPrivateDaemon()) {
                 SealOperations seals = seals(hsm);
-                options.withSecret(invocation, options.type(existingType(seals)), secret -> seals.rotate(name, secret));
+                SealOperations.Seal old = existing(seals);
+                options.replaceSharesWith(old.threshold());
+                List<String> advice = put(seals, options, options.type(old.type()), true);
                 Remnants.mention(invocation, hsm);
-                return done(seals, "Rotated the seal " + name + "." + OLD_COPIES, options.advice());
+                return done(seals, "Rotated the seal " + name + "." + OLD_COPIES, advice);
             }
         }
     }
@@ -202,7 +241,7 @@ abstract class SealChange extends Verb {
         protected ExitCode run() {
             try (Hsm hsm = invocation.openWithoutPrivateDaemon()) {
                 SealOperations seals = seals(hsm);
-                confirmation.require(invocation.terminal(), "remove the " + existingType(seals) + " seal " + name);
+                confirmation.require(invocation.terminal(), "remove the " + existing(seals).type() + " seal " + name);
                 seals.remove(name, invocation.secrets());
                 Remnants.mention(invocation, hsm);
                 return done(seals, "Removed the seal " + name + "." + OLD_COPIES, List.of());

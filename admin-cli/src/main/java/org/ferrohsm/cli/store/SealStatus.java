@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.store;
 
+import java.util.function.Function;
+import org.ferrohsm.core.seal.ShareHolders;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -53,6 +55,7 @@ public final class SealStatus extends Verb {
         return show(
                 seals.status(),
                 SealFindings.checkIfAllowed(seals),
+                name -> SealFindings.holders(seals, name),
                 seals::root,
                 () -> SealFindings.rootFingerprint(seals),
                 () -> SealFindings.warnings(seals));
@@ -73,6 +76,7 @@ public final class SealStatus extends Verb {
             return show(
                     host.status(),
                     host.check(),
+                    name -> host.runtime().seals().holders(name).map(ShareHolders::names).orElse(List.of()),
                     () -> host.runtime().seals().rotation().status(),
                     () -> Optional.of(host.runtime().seals().rootFingerprint()),
                     () -> SealFindings.warnings(
@@ -86,6 +90,7 @@ public final class SealStatus extends Verb {
     private ExitCode show(
             SealOperations.Status status,
             List<SealOperations.Check> checks,
+            Function<String, List<String>> holders,
             Supplier<SealOperations.RootStatus> rootKey,
             Supplier<Optional<String>> fingerprint,
             Supplier<List<String>> weaknesses) {
@@ -104,6 +109,10 @@ public final class SealStatus extends Verb {
                 row.put("health", check.health().name());
                 row.put("detail", check.detail());
             });
+            List<String> held = status.sealed() || seal.shares() == 0 ? List.of() : holders.apply(seal.name());
+            if (!held.isEmpty()) {
+                row.put("holders", held);
+            }
             rows.add(row);
             lines.add(String.format(
                             "%s  %s  %s  %-9s  %s",
@@ -112,7 +121,7 @@ public final class SealStatus extends Verb {
                             seal.fingerprint(),
                             row.getOrDefault("health", ""),
                             row.getOrDefault("detail", ""))
-                    .strip());
+                    .strip() + (held.isEmpty() ? "" : ", held by " + String.join(", ", held)));
         }
         if (checks.isEmpty()) {
             lines.add("No seal was tried: only the daemon's officers can do that.");

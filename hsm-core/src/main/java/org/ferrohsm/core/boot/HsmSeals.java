@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
+import org.ferrohsm.core.seal.ShareHolders;
+import org.ferrohsm.core.seal.provider.ShareDigests;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -56,6 +58,12 @@ public record HsmSeals(HsmConfig config) {
 
     /** Creates a store with this seal instead of the default one, so that no key file has ever protected its root key. */
     public Created initialize(String name, Optional<String> askedType, SecretBytes secret, String program) {
+        return initialize(name, askedType, secret, List.of(), program);
+    }
+
+    /** The same, where {@code holders} are those of the shares in {@code secret}. */
+    public Created initialize(
+            String name, Optional<String> askedType, SecretBytes secret, List<String> holders, String program) {
         SealType type = config.seals().typeOf(name, askedType);
         if (type == SealType.TPM) {
             throw Fault.ACTION_PROHIBITED.because(
@@ -73,14 +81,16 @@ public record HsmSeals(HsmConfig config) {
         try (RootKey root = RootKey.generate(random)) {
             SealProviders.NewSeal first = config.seals().create(name, type, secret, root);
             RootEntry entry = RootEntry.of(List.of(first.slot()), root);
+            ShareHolders held = ShareDigests.holders(first.slot(), holders, 0);
 
             AuditEvent event = SealService.describe(
                             AuditEvent.of(AuditAction.SEAL_CHANGE).actor(Machine.actor(program)),
-                            "create the store with " + first.describe(),
+                            "create the store with " + first.describe() + held.describe(),
                             entry)
                     .build();
             UUID log = write(
                     entry,
+                    held,
                     event,
                     config.auditSettings(root, config.surroundings().clock(), config.surroundings()::nanos, random));
             return new Created(
@@ -90,12 +100,13 @@ public record HsmSeals(HsmConfig config) {
         }
     }
 
-    private UUID write(RootEntry entry, AuditEvent event, AuditSettings settings) {
+    private UUID write(RootEntry entry, ShareHolders holders, AuditEvent event, AuditSettings settings) {
         try (TokenStore store = config.openStore()) {
             return new UncheckedStore(store).write(tx -> {
                 if (!entry.replace(tx, null)) {
                     throw alreadyExists();
                 }
+                holders.write(tx, entry.slots().get(0));
                 try (AuditLog audit = AuditLog.begin(tx, store, settings, new ArrayList<>())) {
                     audit.append(tx, event);
                     return audit.id();

@@ -104,6 +104,7 @@ record MaintenanceParts(
                         review,
                         change -> StorePolicyEnforcer.toSealChange(governance, erased, audit, change),
                         audit,
+                        clock,
                         nanos,
                         random),
                 backups,

@@ -15,6 +15,7 @@ public enum FindingKind {
     SEAL("seal", "a seal does not open, so the daemon may stay sealed after a restart"),
     SEAL_CREDENTIAL("seals", "the credentials of a seal expire"),
     SEAL_RISK("seals", "a seal protects less than it seems to, or will stop working"),
+    SHARE_HOLDER("shares", "somebody who has been removed from a token may still hold a share of a seal"),
     ROOT_KEY("root key", "the rotation of the root key has not ended"),
     BACKUP("backups", "the last backup is old, or there is none"),
     BACKUP_PLACE("backups", "a place of backup.to needs attention"),

@@ -25,6 +25,7 @@ import org.ferrohsm.core.token.TokenDescription;
 public record FindingList(HsmRuntime runtime, Application application) {
     private static final List<Consumer<Examination>> OF_STORE = List.of(
             SealFindings::of,
+            HolderFindings::of,
             TokenFindings::contents,
             SpaceFindings::of,
             SpaceFindings::writes,

@@ -2,6 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.maintenance;
 
+import java.time.Clock;
+import java.util.function.Consumer;
+import org.ferrohsm.core.seal.ShareHolders;
+import org.ferrohsm.core.seal.provider.ShareDigests;
+import org.ferrohsm.store.api.StoreWriter;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -37,7 +42,11 @@ import org.ferrohsm.core.token.UncheckedStore;
 
 /** Changes the seals of an open store. Providers are called outside transactions, so programs never wait for them. */
 public final class SealService implements AutoCloseable {
+    /** With the rest of a change's description, this is as much as approvers are shown. */
+    private static final int LONGEST_HOLDERS = 300;
+
     private final LayeredStore store;
+    private final Clock clock;
     private final SealProviders providers;
     private final SealReview review;
     private final SealChanges changes;
@@ -45,6 +54,8 @@ public final class SealService implements AutoCloseable {
 
     /** The result of each seal's last check, by its name and its key. */
     private final Map<String, SealOperations.Health> checked = new ConcurrentHashMap<>();
+
+    private final Map<String, Long> holdersChecked = new ConcurrentHashMap<>();
 
     /** Collects shares for a root key that another node has rotated. */
     private final Ceremony unsealing;
@@ -54,10 +65,12 @@ public final class SealService implements AutoCloseable {
             SealReview review,
             Function<String, StorePolicyEnforcer> enforcer,
             AuditLog audit,
+            Clock clock,
             LongSupplier nanos,
             SecureRandom random) {
         this.store = store;
         this.review = review;
+        this.clock = clock;
         providers = review.providers();
         changes = new SealChanges(store, enforcer, audit);
         rotation = new RootRotation(changes, review, random);
@@ -175,18 +188,19 @@ public final class SealService implements AutoCloseable {
 
     /** See {@link SealOperations#add}. */
     public void add(Application application, String name, Optional<String> type, SecretBytes secret) {
-        add(application, name, type, (chosen, root) -> providers.create(name, chosen, secret, root));
+        add(application, name, type, List.of(), (chosen, root) -> providers.create(name, chosen, secret, root));
     }
 
     /** See {@link SealOperations#addElsewhere}. */
     public void addElsewhere(Application application, String name) {
-        add(application, name, Optional.empty(), (chosen, root) -> providers.createElsewhere(name, chosen, root));
+        add(application, name, Optional.empty(), List.of(), (chosen, root) -> providers.createElsewhere(name, chosen, root));
     }
 
     private void add(
             Application application,
             String name,
             Optional<String> type,
+            List<String> holders,
             BiFunction<SealType, RootKey, SealProviders.NewSeal> maker) {
         RootKeys keys = changes.keysToChange(application);
         RootEntry before = keys.entry();
@@ -202,11 +216,68 @@ public final class SealService implements AutoCloseable {
         SealProviders.NewSeal added = maker.apply(chosen, keys.current());
         List<SealSlot> after = new ArrayList<>(before.slots());
         after.add(added.slot());
-        commit(application, keys, after, "add " + added.describe());
+        commit(application, keys, after, "add", added, holders);
     }
 
     /** See {@link SealOperations#rotate}. */
     public void rotate(Application application, String name, SecretBytes secret) {
+        rotate(application, name, List.of(), secret);
+    }
+
+    /** See {@link SealOperations#putShares}. */
+    public void putShares(Application application, String name, boolean replaces, List<String> holders, SecretBytes shares) {
+        if (String.join(", ", holders).length() > LONGEST_HOLDERS) {
+            throw Fault.ARGUMENTS_BAD.because(
+                    "the holders' names are too long to show to approvers: use " + LONGEST_HOLDERS + " characters or fewer in all");
+        }
+        if (replaces) {
+            sharesSeal(changes.keysToChange(application).entry(), name);
+            rotate(application, name, holders, shares);
+        } else {
+            add(application, name, Optional.of(SealType.SHARES.toString()), holders, (type, root) -> providers.create(name, type, shares, root));
+        }
+    }
+
+    /** See {@link SealOperations#holders}. */
+    public Optional<ShareHolders> holders(String name) {
+        return changes.keys().entry().slot(name).flatMap(seal -> new UncheckedStore(store).read(tx -> ShareHolders.read(tx, seal)));
+    }
+
+    /** When this process last compared the holders of each seal with the log, by the seal's fingerprint. The caller updates it. */
+    public Map<String, Long> holdersChecked() {
+        return holdersChecked;
+    }
+
+    /** See {@link SealOperations#nameHolders}. */
+    public void nameHolders(Application application, String name, List<String> holders) {
+        SealSlot seal = sharesSeal(changes.keysToChange(application).entry(), name);
+        Optional<ShareHolders> stored = holders(name);
+        if (stored.filter(known -> !known.names().isEmpty()).isPresent()) {
+            throw Fault.ACTION_PROHIBITED.because(
+                    "the seal " + name + " has holders already: other holders need new shares, from `ferrohsm seal rotate`");
+        }
+        noteHolders(name, stored, ShareDigests.holders(seal, holders, stored.map(ShareHolders::since).orElse(0L)));
+    }
+
+    /** Replaces what is {@code stored} about the holders of a seal, unless somebody else has changed that or the seal meanwhile. */
+    public void noteHolders(String name, Optional<ShareHolders> stored, ShareHolders next) {
+        new UncheckedStore(store).write(tx -> {
+            store.keys().entry().slot(name)
+                    .filter(seal -> seal.fingerprint().equals(next.fingerprint()) && ShareHolders.read(tx, seal).equals(stored))
+                    .ifPresent(seal -> next.write(tx, seal));
+            return next;
+        });
+    }
+
+    private static SealSlot sharesSeal(RootEntry entry, String name) {
+        SealSlot seal = slot(entry, name);
+        if (seal.type() != SealType.SHARES) {
+            throw Fault.ARGUMENTS_BAD.because("the " + seal.type() + " seal " + name + " has no shares, and so no holders");
+        }
+        return seal;
+    }
+
+    private void rotate(Application application, String name, List<String> holders, SecretBytes secret) {
         RootKeys keys = changes.keysToChange(application);
         RootEntry before = keys.entry();
         SealSlot old = slot(before, name);
@@ -219,7 +290,7 @@ public final class SealService implements AutoCloseable {
         }
         List<SealSlot> after = new ArrayList<>(before.slots());
         after.set(after.indexOf(old), next.slot());
-        commit(application, keys, after, "rotate " + next.describe());
+        commit(application, keys, after, "rotate", next, holders);
     }
 
     /** See {@link SealOperations#remove}. */
@@ -242,7 +313,7 @@ public final class SealService implements AutoCloseable {
                     "no other seal has been shown to open the store, not counting TPMs and credentials, or seals that need evidence: give a passphrase or"
                             + " enough shares with --secret, or repair a seal (see `ferrohsm seal status`)");
         }
-        commit(application, keys, after, "remove the " + old.type() + " seal " + name);
+        commit(application, keys, after, "remove the " + old.type() + " seal " + name, tx -> ShareHolders.remove(tx, old));
     }
 
     private boolean anyOpens(List<SealSlot> slots, SecretBytes secret) {
@@ -256,8 +327,13 @@ public final class SealService implements AutoCloseable {
         }
     }
 
-    private void commit(Application application, RootKeys before, List<SealSlot> slots, String change) {
-        changes.commit(application, before.entry(), before.entry().with(slots, before.current()), change, List.of());
+    private void commit(Application application, RootKeys before, List<SealSlot> slots, String verb, SealProviders.NewSeal seal, List<String> holders) {
+        ShareHolders held = ShareDigests.holders(seal.slot(), holders, clock.millis());
+        commit(application, before, slots, verb + " " + seal.describe() + held.describe(), tx -> held.write(tx, seal.slot()));
+    }
+
+    private void commit(Application application, RootKeys before, List<SealSlot> slots, String change, Consumer<StoreWriter> also) {
+        changes.commit(application, before.entry(), before.entry().with(slots, before.current()), change, List.of(), also);
     }
 
     /** Completes a record of {@link AuditAction#SEAL_CHANGE}. */

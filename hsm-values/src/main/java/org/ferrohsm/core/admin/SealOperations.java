@@ -109,6 +109,15 @@ public interface SealOperations {
     /** Gives a seal a new key, protected by the provider's current key or by a new {@code secret}. */
     void rotate(String name, SecretBytes secret);
 
+    /** Adds a seal of shares, or {@code replaces} the shares of one. Approvers see the {@code holders}, one for each share. */
+    void putShares(String name, boolean replaces, List<String> holders, SecretBytes shares);
+
+    /** Records who holds the shares of a seal that was made without their names. It needs no approval, and replaces no name. */
+    void nameHolders(String name, List<String> holders);
+
+    /** Who holds the shares of a seal; empty if the store does not know. For officers. */
+    List<String> holders(String name);
+
     /** Removes a seal, provided that another one, which is not bound to a machine, opens: by itself, or with {@code secret}. */
     void remove(String name, SecretBytes secret);
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.admin.local;
 
+import org.ferrohsm.core.seal.ShareHolders;
 import java.util.List;
 import java.util.Optional;
 import org.ferrohsm.core.admin.SealOperations;
@@ -47,6 +48,21 @@ record LocalSeals(LocalAdministration hsm) implements SealOperations {
     @Override
     public void rotate(String name, SecretBytes secret) {
         hsm.runtime().seals().rotate(hsm.application(), name, secret);
+    }
+
+    @Override
+    public void putShares(String name, boolean replaces, List<String> holders, SecretBytes shares) {
+        hsm.runtime().seals().putShares(hsm.application(), name, replaces, holders, shares);
+    }
+
+    @Override
+    public void nameHolders(String name, List<String> holders) {
+        hsm.runtime().seals().nameHolders(hsm.application(), name, holders);
+    }
+
+    @Override
+    public List<String> holders(String name) {
+        return hsm.asOfficer("list the holders of shares").seals().holders(name).map(ShareHolders::names).orElse(List.of());
     }
 
     @Override

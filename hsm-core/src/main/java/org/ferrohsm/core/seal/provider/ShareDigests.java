@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.seal.provider;
 
+import org.ferrohsm.core.seal.ShareHolders;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -47,6 +48,11 @@ public record ShareDigests(int threshold, List<byte[]> digests) {
                 shares.threshold,
                 shares.digests.size(),
                 entered);
+    }
+
+    /** The record of who holds a new seal's shares. */
+    public static ShareHolders holders(SealSlot slot, List<String> names, long since) {
+        return ShareHolders.of(slot, of(slot).digests.size(), names, since);
     }
 
     byte[] encode() {
