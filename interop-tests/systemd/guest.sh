@@ -113,15 +113,13 @@ part_install() {
 
     cd /root
     mkfifo keyboard
-    typed script -qefc 'ferrohsm server init' /tmp/screen <keyboard &
+    typed script -qefc 'ferrohsm server init --operators olga' /tmp/screen <keyboard &
     job=$!
     count=$((count + 1))
     exec 3>keyboard
-    printf '%s\n' $url '' 'ann, bob, eve' $shared/backups "git:$anchor" olga yes >&3
-    await 'Then press Enter' /tmp/screen
-    grep -o 'ssh-ed25519 [A-Za-z0-9+/=]*' /tmp/screen | tee $shared/authorized_keys >/var/lib/git/.ssh/authorized_keys
-    echo >&3
+    printf '%s\n' $url 'ann, bob, eve' $shared/backups "git:$anchor" yes >&3
     await 'type taken' /tmp/screen
+    grep -o 'ssh-ed25519 [A-Za-z0-9+/=]*' /tmp/screen | tee $shared/authorized_keys >/var/lib/git/.ssh/authorized_keys
     cp -a ferrohsm-handover $shared/handover
     install -m 644 ferrohsm-handover/ca.crt $ca
     echo taken >&3

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -68,13 +69,27 @@ class SetupTest extends CliTest {
     }
 
     @Test
-    void it_asks_again_after_each_answer_that_will_not_do() throws IOException {
-        operator.types("", "acme", "http://hsm.example.org", "HSM.example.org")
-                .types("ann", "Ann, Bob", "ann bob, eve", "")
-                .types("debs", "apt, Files")
-                .types("acme/app", "github:acme/app", "dev")
-                .types("Slack", "y", "shop", "hooks.example/T1", "https://hooks.example/T1", "");
+    void on_a_server_it_asks_three_questions_and_proposes_the_holders_of_the_shares() throws IOException {
+        Files.writeString(
+                operator.configuration().resolveSibling("server-init.state"), "holders=Ann Smith, Bob, Eve\n");
+        Files.writeString(operator.configuration(), "serve.url = https://hsm.example.org\n", StandardOpenOption.APPEND);
+        assertTrue(setup("--name acme").err().contains("--approvers is missing"));
+
+        operator.types("", "token", "dev");
         Operator.Outcome outcome = setup("");
+        assertEquals(0, outcome.code(), outcome.err());
+        assertTrue(outcome.out().contains("The token is named hsm.example.org"), outcome.out());
+        assertTrue(outcome.out().contains("A change needs 2 of ann.smith, bob, eve."), outcome.out());
+        assertApplyAccepts();
+    }
+
+    @Test
+    void it_asks_again_after_each_answer_that_will_not_do() throws IOException {
+        operator.types("http://hsm.example.org", "HSM.example.org", "", "acme")
+                .types("ann", "Ann, Bob", "ann smith, bob, eve", "ann, bob, eve")
+                .types("acme/app", "github:acme/app", "dev")
+                .types("hooks.example/T1", "https://hooks.example/T1", "");
+        Operator.Outcome outcome = setup("--chat Slack");
         assertEquals(0, outcome.code(), outcome.err());
         assertEquals(7, outcome.err().lines().count(), outcome.err());
         assertEquals(

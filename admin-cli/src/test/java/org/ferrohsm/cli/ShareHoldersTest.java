@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class ShareHoldersTest extends SealCommands {
     private static final String SO = " --so-pin env:SO_PIN";
-    private static final String ANN = "ann has been removed from the token, but still holds a share of the seal recovery";
+    private static final String ANN =
+            "ann has been removed from the token, but still holds a share of the seal recovery";
 
     @BeforeEach
     void token() {
@@ -102,7 +103,10 @@ class ShareHoldersTest extends SealCommands {
     @Test
     void a_similar_name_is_only_a_suspicion_and_a_share_that_is_given_later_is_none() {
         String holders = "Ann Smith, Bob Brown, Eve";
-        assertEquals(0, operator.runs("seal", "add", "recovery", "--holders", holders, "--out", folder + "/old").code());
+        assertEquals(
+                0,
+                operator.runs("seal", "add", "recovery", "--holders", holders, "--out", folder + "/old")
+                        .code());
         enrol("ann", "bob", "bob.brown", "eve");
         List.of("ann", "bob", "eve").forEach(person -> run(0, "approver remove " + person + SO));
 

@@ -17,6 +17,10 @@ import org.ferrohsm.cli.setup.Questions;
 record AccountSetup(ServerSystem system) {
     List<Step> steps(Wanted wanted, boolean needsTpm) {
         List<Step> steps = new ArrayList<>();
+        if (system.succeeds("id", "--", Layout.DAEMON_USER)
+                && !system.succeeds("getent", "group", Layout.DAEMON_USER)) {
+            steps.add(new Step("Create the group " + Layout.DAEMON_USER + ".", () -> createGroup(Layout.DAEMON_USER)));
+        }
         create(Layout.DAEMON_USER, system.layout().home()).ifPresent(steps::add);
         create(Layout.SERVICE_USER, system.layout().serviceHome()).ifPresent(steps::add);
         Stream.concat(Stream.of(Layout.SERVICE_USER), wanted.members.stream())
@@ -35,7 +39,7 @@ record AccountSetup(ServerSystem system) {
             return Optional.empty();
         }
         return Optional.of(new Step("Create the account " + user + ".", () -> {
-            system.require("groupadd", "--system", "--force", user);
+            createGroup(user);
             system.require(
                     "useradd",
                     "--system",
@@ -48,6 +52,10 @@ record AccountSetup(ServerSystem system) {
                     "/usr/sbin/nologin",
                     user);
         }));
+    }
+
+    private void createGroup(String name) {
+        system.require("groupadd", "--system", "--force", name);
     }
 
     private Optional<Step> join(String user, String group) {

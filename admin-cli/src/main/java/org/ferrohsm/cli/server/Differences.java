@@ -33,7 +33,7 @@ record Differences(ServerSystem system, ServerOptions options, Questions questio
         choice.takeSettings();
         choice.askAddress();
         choice.askPlaces();
-        choice.askPeople();
+        choice.takePeople();
         choice.addDefaults();
         HsmConfig config = layout.load(wanted.settings.text());
         UnitSettings needs = new UnitSettings(layout, config, wanted, "", Objects.requireNonNullElse(options.heap, ""));
@@ -73,7 +73,7 @@ record Differences(ServerSystem system, ServerOptions options, Questions questio
                     .toList();
             if (!types.contains(SealType.SHARES.toString())) {
                 lines.add("Add recovery shares, with `ferrohsm seal add " + StoreSetup.RECOVERY
-                        + " --threshold N --share FILE ...`.");
+                        + " --holders NAMES --out FOLDER`.");
             }
             if (options.seal != null && !types.contains(options.seal)) {
                 lines.add("Add the seal " + options.seal + " if the store lacks it, with `ferrohsm seal add`.");

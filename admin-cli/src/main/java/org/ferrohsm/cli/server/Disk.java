@@ -159,10 +159,13 @@ final class Disk {
         }
     }
 
-    /** Whether a folder, which need not exist, is neither in memory nor on a file system of one of the {@code others}. */
+    /** Whether a folder, which need not exist, is on another machine, or neither in memory nor on a file system of one of the {@code others}. */
     static boolean isOnOwnDisk(Path folder, List<Path> others) {
         return on(folder, () -> {
             FileStore store = storeOf(folder);
+            if (store.type().matches("nfs\\d?|cifs|smb3|ceph|fuse\\..*")) {
+                return true;
+            }
             for (Path other : others) {
                 if (store.equals(storeOf(other))) {
                     return false;

@@ -43,6 +43,18 @@ record Handover(ServerSystem system, HsmConfig config, InitState state) {
             ca.crt    Is public. Browsers and clients need it to trust the service.
 
             A part is missing if it has not changed, or if the server does not have it.
+
+            These are not in this folder, and a replacement needs them too:
+
+            The backups   They are in the places of backup.to.
+            The SO PIN    `ferrohsm apply` asks you to choose it for each token. Whoever administers the server keeps it.
+                          Every change needs it, and so does `ferrohsm client reissue` on a replacement.
+            The user PIN  It is chosen at the same time, for programs and people who use keys on the server.
+                          Put a copy of both PINs into an envelope, apart from safe/. Nothing opens the keys if all PINs are lost.
+            Your files    Those that you have added by hand, such as proxy.password-file, or kms.token in serve.folder.
+
+            Approvers keep their own key files and passkeys. `ferrohsm apply --export FOLDER` writes ferrohsm.json and
+            policy.json again from the token.
             """;
 
     static boolean isVerificationKey(Path file) {
@@ -59,7 +71,9 @@ record Handover(ServerSystem system, HsmConfig config, InitState state) {
     }
 
     List<Path> verificationKeys() {
-        return Disk.files(config.auditKeyFolder()).stream()
+        // The folder itself may be a link.
+        return Disk.files(config.auditKeyFolder().resolve(".")).stream()
+                .map(Path::normalize)
                 .filter(Handover::isVerificationKey)
                 .toList();
     }

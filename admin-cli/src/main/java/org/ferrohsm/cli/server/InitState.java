@@ -4,7 +4,6 @@ package org.ferrohsm.cli.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import org.ferrohsm.core.seal.HolderNames;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -18,6 +17,7 @@ import java.util.stream.Stream;
 import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.seal.HolderNames;
 
 /**
  * What {@code server init} remembers between its runs: the answers that are no settings, and how far it has come. It has no secret.

@@ -62,10 +62,10 @@ record Intent(ConfigText present, Wanted wanted, HsmConfig config, Store store) 
 
         SealChoice seals = new SealChoice(system, options, interview, state, wanted);
         settings.askAddress();
-        seals.askSeal(early);
+        seals.takeSeal(early);
         seals.askHolders(store == Store.KEEP || Handover.hasShares(state));
         settings.askPlaces();
-        settings.askPeople();
+        settings.takePeople();
         settings.addDefaults();
         if (options.heap != null) {
             if (!options.heap.matches("(?i)(1[3-9]\\d|12[89]|[2-9]\\d\\d|[1-9]\\d{3,5})m|[1-9]\\d{0,2}g")) {

@@ -24,6 +24,11 @@ record Interview(Questions questions, boolean isNew) {
         }
     }
 
+    /** The same for an option whose default suits most servers, so that nobody is asked for it. */
+    void take(String option, @Nullable String given, String fallback, Consumer<String> taker) {
+        new Interview(questions.unasked(), isNew).ask(option, given, "", fallback, taker);
+    }
+
     /** The names in a list; none for the word none. */
     static List<String> names(String text) {
         List<String> names = Stream.of(text.split("[,;\\h]+", -1))

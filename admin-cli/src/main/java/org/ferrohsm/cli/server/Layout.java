@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.ferrohsm.cli.setup.InitMarker;
 import org.ferrohsm.cli.setup.Questions;
 import org.ferrohsm.core.boot.HsmConfig;
@@ -89,6 +90,26 @@ record Layout(Path root) {
             folder = root.resolve("root/ferrohsm-handover-" + number);
         }
         return folder;
+    }
+
+    /** The folders whose disks cannot leave the machine, even where they are file systems of their own. */
+    List<Path> ownFolders() {
+        return Stream.concat(
+                        Stream.of(root, home(), serviceHome(), freeHandover()),
+                        Stream.of(
+                                        "boot",
+                                        "etc",
+                                        "home",
+                                        "opt",
+                                        "srv",
+                                        "tmp",
+                                        "usr",
+                                        "usr/local",
+                                        "var",
+                                        "var/log",
+                                        "var/tmp")
+                                .map(root::resolve))
+                .toList();
     }
 
     /** A configuration as the daemon would read it. */

@@ -5,7 +5,6 @@ package org.ferrohsm.cli.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.ferrohsm.cli.setup.Questions.wrong;
 
-import org.ferrohsm.core.seal.HolderNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -18,6 +17,7 @@ import org.ferrohsm.cli.server.InitState.Item;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.seal.HolderNames;
 import org.ferrohsm.core.seal.SealSlot;
 import org.ferrohsm.core.seal.SealType;
 
@@ -25,19 +25,14 @@ import org.ferrohsm.core.seal.SealType;
 record SealChoice(ServerSystem system, ServerOptions options, Interview interview, InitState state, Wanted wanted) {
     private static final int MOST_SHARES = 16;
 
-    void askSeal(HsmConfig config) {
-        interview.ask(
-                "--seal",
-                options.seal,
-                "What opens the store at each start? credential, file, tpm, shares or a file NAME.conf",
-                system.has("systemd-creds") ? "credential" : "file",
-                text -> {
-                    try {
-                        take(text, config.values().path(ConfigKey.SEAL_FOLDER));
-                    } catch (HsmException e) {
-                        throw wrong(String.valueOf(e.getMessage()));
-                    }
-                });
+    void takeSeal(HsmConfig config) {
+        interview.take("--seal", options.seal, system.has("systemd-creds") ? "credential" : "file", text -> {
+            try {
+                take(text, config.values().path(ConfigKey.SEAL_FOLDER));
+            } catch (HsmException e) {
+                throw wrong(String.valueOf(e.getMessage()));
+            }
+        });
     }
 
     private void take(String text, Path folder) {
@@ -133,7 +128,11 @@ record SealChoice(ServerSystem system, ServerOptions options, Interview intervie
             return;
         }
         interview.ask(
-                "--holders", options.holders, "Who keeps a recovery share? Name three or more people", null, text -> {
+                "--holders",
+                options.holders,
+                "Who keeps a recovery share? Name three or more people, with commas",
+                null,
+                text -> {
                     List<String> names = holders(text);
                     if (names.size() < 2 || names.size() > MOST_SHARES) {
                         throw wrong("name 2 to " + MOST_SHARES + " people");

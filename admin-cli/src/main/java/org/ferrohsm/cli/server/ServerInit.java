@@ -170,12 +170,14 @@ final class ServerInit extends Verb {
 
     private ExitCode finish(InitState state, ServerPlan plan, Map<String, Object> fields) {
         tell(plan.report());
+        boolean isTaken = state.has(Item.HANDOVER)
+                && (options.taken || state.has(Item.TAKEN) || isTaken(plan.handover(), plan.anchorAdvice()));
+        plan.anchorAgain();
         List<String> next = new ArrayList<>(plan.next());
         ExitCode result = plan.result();
         if (state.has(Item.HANDOVER)) {
             Path folder = plan.handover().folder();
             fields.put("handover", folder.toString());
-            boolean isTaken = options.taken || state.has(Item.TAKEN) || isTaken(plan.handover());
             if (plan.handover().awaitsRemoval()) {
                 next.add(folder + " can still be read on this machine, and may be the only copy. " + REMOVAL
                         + " Then run `ferrohsm server init --taken`.");
@@ -197,11 +199,11 @@ final class ServerInit extends Verb {
         return result == ExitCode.OK ? health : result;
     }
 
-    private boolean isTaken(Handover handover) {
+    private boolean isTaken(Handover handover, String anchorAdvice) {
         return confirmation.wouldAsk(invocation.terminal())
                 && invocation
                         .terminal()
-                        .line(handover.folder()
+                        .line((anchorAdvice.isEmpty() ? "" : anchorAdvice + "\n") + handover.folder()
                                 + " has what must leave this machine, and a README.txt that says who gets what.\n"
                                 + (handover.awaitsRemoval()
                                         ? REMOVAL + " Then type taken"

@@ -26,7 +26,11 @@ final class ServerOptions {
     @Nullable
     String seal;
 
-    @Option(names = "--holders", paramLabel = "NAMES", description = "who keeps a recovery share, separated by commas")
+    @Option(
+            names = "--holders",
+            paramLabel = "NAMES",
+            description =
+                    "who keeps a recovery share, separated by commas; use the names that they will have in the token")
     @Nullable
     String holders;
 

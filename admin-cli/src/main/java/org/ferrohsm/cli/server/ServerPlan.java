@@ -33,6 +33,7 @@ final class ServerPlan {
     private final List<String> report = new ArrayList<>();
     private final List<String> next = new ArrayList<>();
     private ExitCode result = ExitCode.OK;
+    private String anchorAdvice = "";
 
     ServerPlan(
             Invocation invocation,
@@ -149,7 +150,8 @@ final class ServerPlan {
         }
         if (!config.anchors().isEmpty() && (isChanging || !state.has(Item.ANCHORED))) {
             state.clear(Item.ANCHORED);
-            steps.add(withDaemon("Send a checkpoint to the anchors.", this::anchor));
+            steps.add(withDaemon(
+                    "Send a checkpoint to the anchors.", daemon -> anchor(daemon, state.has(Item.HANDOVER))));
         }
         if (!units.isOn(Units.TIMER) || intent.store() != Intent.Store.KEEP) {
             steps.add(new Step("Start the timer for `ferrohsm maintain`.", () -> units.enable(Units.TIMER)));
@@ -216,7 +218,19 @@ final class ServerPlan {
         }
     }
 
-    private void anchor(Hsm daemon) {
+    /** What the operator must do before {@link #anchorAgain}; empty if no anchor waits for that. */
+    String anchorAdvice() {
+        return anchorAdvice;
+    }
+
+    void anchorAgain() {
+        if (!anchorAdvice.isEmpty()) {
+            withDaemon("", daemon -> anchor(daemon, false)).action().run();
+        }
+    }
+
+    /** With {@code pausesLater}, the operator repairs an anchor in the pause for the handover. */
+    private void anchor(Hsm daemon, boolean pausesLater) {
         while (true) {
             List<String> problems = daemon.admin().audit().anchor().stream()
                     .flatMap(status -> status.problem().stream()
@@ -231,6 +245,10 @@ final class ServerPlan {
             String advice = key.map(line -> "Let this key push to " + config.value(ConfigKey.AUDIT_ANCHOR_GIT_REMOTE)
                             + ":\n" + line + "\n")
                     .orElse("Repair the anchor. ");
+            if (pausesLater && ServerInit.isAttended(invocation)) {
+                anchorAdvice = advice.strip();
+                return;
+            }
             if (!ServerInit.isAttended(invocation)
                     || !invocation
                             .terminal()

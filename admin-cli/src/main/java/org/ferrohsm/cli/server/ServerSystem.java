@@ -39,9 +39,9 @@ interface ServerSystem {
     /** Runs {@code doctor} against the daemon. */
     ExitCode doctor();
 
-    /** Whether a folder is on a disk that has none of the server's own folders. Nothing shows whether that disk can leave. */
+    /** Whether a folder is on a disk that has none of the machine's own folders, so that it may be one that leaves. */
     default boolean isOnOwnDisk(Path folder) {
-        return Disk.isOnOwnDisk(folder, List.of(layout().root(), layout().home(), layout().freeHandover()));
+        return Disk.isOnOwnDisk(folder, layout().ownFolders());
     }
 
     default Result attempt(String... command) {

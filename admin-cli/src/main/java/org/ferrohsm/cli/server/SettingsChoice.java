@@ -14,11 +14,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.setup.ServiceAddress;
+import org.ferrohsm.core.anchor.AnchorSettings;
 import org.ferrohsm.core.boot.BackupPlaces;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.text.Setting;
+import org.ferrohsm.core.text.SmallText;
 import org.ferrohsm.core.text.UrlPasswords;
 import org.jspecify.annotations.Nullable;
 
@@ -68,17 +70,12 @@ record SettingsChoice(ServerSystem system, ServerOptions options, Interview inte
                 this::takeAnchors);
     }
 
-    void askPeople() {
-        interview.ask(
-                "--operators",
-                options.operators,
-                "Which accounts of this machine administer it, besides root?",
-                wanted.settings.get(ConfigKey.DAEMON_OFFICERS),
-                text -> {
-                    if (!text.equals(wanted.settings.get(ConfigKey.DAEMON_OFFICERS))) {
-                        set(ConfigKey.DAEMON_OFFICERS, String.join(" ", users(text)));
-                    }
-                });
+    void takePeople() {
+        interview.take("--operators", options.operators, wanted.settings.get(ConfigKey.DAEMON_OFFICERS), text -> {
+            if (!text.equals(wanted.settings.get(ConfigKey.DAEMON_OFFICERS))) {
+                set(ConfigKey.DAEMON_OFFICERS, String.join(" ", users(text)));
+            }
+        });
         // Officers too can reach the socket only through the group.
         wanted.settings.words(ConfigKey.DAEMON_OFFICERS).stream()
                 .filter(name -> !name.matches("@.*|\\d+|root") && system.succeeds("id", "--", name))
@@ -117,24 +114,38 @@ record SettingsChoice(ServerSystem system, ServerOptions options, Interview inte
                         options.bucketKey,
                         "Which file has the bucket's access-key-id and secret-access-key?",
                         null,
-                        file -> wanted.files.put(bucketKey, TextFile.bytes(Path.of(file))));
+                        file -> wanted.files.put(bucketKey, bucketKey(Path.of(file))));
         if (options.sshKey != null) {
             if (!GitAnchorSetup.usesSsh(config)) {
                 throw wrong(
                         "--ssh-key needs a git anchor that is reached by ssh, such as --anchor git:git@HOST:anchor.git");
             }
+            String key = TextFile.ascii(options.sshKey).strip().replace("\r", "");
+            if (!key.contains("PRIVATE KEY-----")) {
+                throw wrong("--ssh-key: " + options.sshKey + " has no private key: name the file without .pub");
+            }
             // ssh refuses a key whose last line has lost its end.
-            wanted.files.put(
-                    system.layout().sshKey(),
-                    (TextFile.ascii(options.sshKey).strip().replace("\r", "") + "\n").getBytes(UTF_8));
+            wanted.files.put(system.layout().sshKey(), (key + "\n").getBytes(UTF_8));
         }
         if (options.tls != null) {
             for (String name : List.of("tls.crt", "tls.key")) {
-                wanted.files.put(
-                        config.values().path(ConfigKey.SERVE_FOLDER).resolve(name),
-                        TextFile.bytes(options.tls.resolve(name)));
+                byte[] content = TextFile.bytes(options.tls.resolve(name));
+                if (SmallText.ascii(content).isBlank()) {
+                    throw wrong("--tls: " + options.tls.resolve(name) + " is empty");
+                }
+                wanted.files.put(config.values().path(ConfigKey.SERVE_FOLDER).resolve(name), content);
             }
         }
+    }
+
+    private static byte[] bucketKey(Path file) {
+        byte[] content = TextFile.bytes(file);
+        try {
+            AnchorSettings.parseS3Key(SmallText.decode(content, file.toString()), file);
+        } catch (HsmException e) {
+            throw wrong(String.valueOf(e.getMessage()));
+        }
+        return content;
     }
 
     private void takeAddress(String text) {

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.server;
 
-import org.ferrohsm.core.boot.ServerMark;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -22,6 +21,7 @@ import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.backup.restore.Selection;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmSeals;
+import org.ferrohsm.core.boot.ServerMark;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.seal.SealType;
@@ -56,7 +56,12 @@ record StoreSetup(Invocation invocation, ServerSystem system, HsmConfig config, 
                     handover.writeShares();
                     try (SecretBytes shares = handover.shares()) {
                         new HsmSeals(config)
-                                .initialize(RECOVERY, Optional.of(SealType.SHARES.toString()), shares, state.holders(), Hsm.actor());
+                                .initialize(
+                                        RECOVERY,
+                                        Optional.of(SealType.SHARES.toString()),
+                                        shares,
+                                        state.holders(),
+                                        Hsm.actor());
                     } catch (HsmException e) {
                         throw Hsm.openFailure(e);
                     }

@@ -22,15 +22,18 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.ferrohsm.cli.input.TokenChoice;
 import org.ferrohsm.cli.input.Unreadable;
+import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.core.access.Names;
+import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.http.WebDocument;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options of {@code setup}, each of which answers a question. */
+/** The options of {@code setup}, some of which are asked for at a terminal. */
 final class Answers {
     static final String CHAT_FILE = "chat.url";
 
@@ -38,7 +41,11 @@ final class Answers {
     private static final int LONGEST_LABEL = 32;
     private static final int LARGEST_QUORUM = 16;
 
-    @Option(names = "--name", paramLabel = "LABEL", description = "the token's label, such as your company's name")
+    @Option(
+            names = "--name",
+            paramLabel = "LABEL",
+            description =
+                    "the token's label, such as your company's name (default at a server's terminal: the host of the address)")
     @Nullable
     String name;
 
@@ -157,25 +164,31 @@ final class Answers {
         return name != null && approvers != null && (url != null || !configuredUrl.isEmpty());
     }
 
-    Plan collect(Questions questions, String configuredUrl, boolean isServer, Path folder) {
+    Plan collect(Questions questions, HsmConfig config, Path folder) {
         if (quorum < 2 || quorum > LARGEST_QUORUM) {
             throw wrong("--quorum must be from 2 to " + LARGEST_QUORUM + ": with 1, a single person could use the key");
         }
-        String token = questions.ask("--name", name, "Name of the token, such as your company's", null, Answers::label);
-        URI address = questions.ask(
+        boolean isServer = InitMarker.isBeside(config);
+        String configuredUrl = config.value(ConfigKey.SERVE_URL);
+        // `server init` has asked for the address already.
+        Questions unlessKnown = isServer && !configuredUrl.isEmpty() ? questions.unasked() : questions;
+        URI address = unlessKnown.ask(
                 "--url",
                 url,
                 "Address of the service, such as https://hsm.example.org:8443",
                 configuredUrl.isEmpty() ? null : configuredUrl,
                 ServiceAddress::read);
+        String host = address.getHost();
+        String token = name == null && isServer && questions.interactive() && host.length() <= LONGEST_LABEL
+                ? host
+                : questions.ask("--name", name, "Name of the token, such as your company's", null, Answers::label);
         List<String> release = questions.ask(
-                "--approvers", approvers, "Who approves releases? Any " + quorum + " of", null, this::group);
-        List<String> admins = questions.ask(
-                "--admins",
-                administrators,
-                "Who approves changes to keys, people and the policy? Any " + quorum + " of",
-                String.join(", ", release),
-                this::group);
+                "--approvers",
+                approvers,
+                "Who approves releases" + (administrators == null ? " and changes" : "") + "? Any " + quorum + " of",
+                questions.interactive() ? proposal(InitMarker.holders(config)) : null,
+                text -> group(approvers == null ? withoutFullNames(text) : text));
+        List<String> admins = questions.take("--admins", administrators, String.join(", ", release), this::group);
         List<String> readers = auditors == null ? List.of() : names(auditors);
         return new Plan(
                 token,
@@ -186,21 +199,28 @@ final class Answers {
                 readers,
                 requesters(isServer ? release : List.of()),
                 publicKeys(Stream.of(release, admins, readers).flatMap(List::stream), folder),
-                questions.ask(
-                        "--signs",
-                        products,
-                        "What will be signed? Any of " + Product.NAMES,
-                        Product.ANYTHING,
-                        Product::read),
+                questions.take("--signs", products, Product.ANYTHING, Product::read),
                 job(questions, release),
                 chat(questions, folder),
-                questions.agrees("--ca-key", authority, "Add a key for a certificate authority?", false),
-                questions.ask(
-                        "--issuer-for",
-                        audience,
-                        "To add a JWT issuer, name its audience (Enter skips)",
-                        "",
-                        Answers::audience));
+                authority,
+                questions.take("--issuer-for", audience, "", Answers::audience));
+    }
+
+    /** Whoever types commas means a space to be part of a name. Scripts have always been able to mix the two. */
+    private static String withoutFullNames(String text) {
+        if (text.contains(",") && text.matches(".*[^,;\\h]\\h+[^,;\\h].*")) {
+            throw wrong("separate all names by commas, and write a full name like ann.smith");
+        }
+        return text;
+    }
+
+    /** These people as an answer; null if it would be refused. */
+    private @Nullable String proposal(List<String> people) {
+        try {
+            return String.join(", ", group(String.join(",", people)));
+        } catch (CliException e) {
+            return null;
+        }
     }
 
     private List<String> requesters(List<String> byDefault) {
@@ -281,13 +301,12 @@ final class Answers {
     }
 
     private Optional<Plan.Chat> chat(Questions questions, Path folder) {
-        String format = questions.ask(
-                "--chat", chat, "Announce requests in slack, teams, mattermost, json or none", "none", text -> {
-                    if (!text.matches("(?i)slack|teams|mattermost|json|none")) {
-                        throw wrong("use slack, teams, mattermost, json or none");
-                    }
-                    return text.toLowerCase(Locale.ROOT);
-                });
+        String format = questions.take("--chat", chat, "none", text -> {
+            if (!text.matches("(?i)slack|teams|mattermost|json|none")) {
+                throw wrong("use slack, teams, mattermost, json or none");
+            }
+            return text.toLowerCase(Locale.ROOT);
+        });
         if (chatUrl != null && (format.equals("none") || !chatUrl.matches("(env|file):.+"))) {
             throw wrong("--chat-url needs --chat, and takes env:NAME or file:PATH, because the address is a secret");
         }

@@ -46,9 +46,19 @@ public record Questions(Invocation invocation, boolean interactive) {
         }
     }
 
+    /** Takes answers only from options and defaults. */
+    public Questions unasked() {
+        return new Questions(invocation, false);
+    }
+
+    /** Takes an option that is never asked for. */
+    <T> T take(String option, @Nullable String given, String fallback, Function<String, T> reader) {
+        return unasked().ask(option, given, "", fallback, reader);
+    }
+
     /** Without a terminal, the answer is no unless the option is given. */
-    boolean agrees(String option, boolean given, String question, boolean usually) {
-        return ask(option, given ? "yes" : null, question, usually && interactive ? "yes" : "no", answer -> {
+    boolean agrees(String option, boolean given, String question) {
+        return ask(option, given ? "yes" : null, question, interactive ? "yes" : "no", answer -> {
             if (!answer.matches("(?i)y|yes|n|no")) {
                 throw wrong("type yes or no");
             }

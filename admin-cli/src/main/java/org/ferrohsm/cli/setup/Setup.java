@@ -29,7 +29,8 @@ import picocli.CommandLine.Option;
         name = "setup",
         description = {
             "writes the files for a release key that only a quorum can use, destroy or replace",
-            "It asks a few questions, unless --name, --url and --approvers are given. It does not touch the store: read the"
+            "It asks for the name, the address, the approvers and the CI job, unless --name, --url and --approvers are given."
+                    + " On a server, it knows the first two. It does not touch the store: read the"
                     + " files, then run `ferrohsm apply ferrohsm.json`."
         })
 public final class Setup extends Verb {
@@ -59,7 +60,7 @@ public final class Setup extends Verb {
                 invocation.terminal().isWatched()
                         && !invocation.terminal().isShell()
                         && !answers.areComplete(configured));
-        Plan plan = answers.collect(questions, configured, InitMarker.isBeside(config), folder);
+        Plan plan = answers.collect(questions, config, folder);
         ServiceSettings settings = new ServiceSettings(plan.url(), config, config.fileToEdit());
         Map<String, String> files = new LinkedHashMap<>();
         files.put(Documents.APPLY, Documents.applyFile(plan));
@@ -127,8 +128,7 @@ public final class Setup extends Verb {
             throw new CliException(ExitCode.USAGE, "--configure: " + obstacle.get());
         }
         return obstacle.isEmpty()
-                && questions.agrees(
-                        "--configure", configure, "Add the service's settings to " + settings.file() + "?", true);
+                && questions.agrees("--configure", configure, "Add the service's settings to " + settings.file() + "?");
     }
 
     private void report(Plan plan, ServiceSettings settings, List<String> names, boolean added) {
@@ -138,6 +138,7 @@ public final class Setup extends Verb {
         if (added) {
             lines.add("Added the service's settings to " + settings.file() + ".");
         }
+        lines.add("The token is named " + plan.token() + ", and the service is at " + plan.url() + ".");
         lines.add("A release needs " + plan.quorum() + " of " + String.join(", ", plan.approvers())
                 + ". A change needs " + plan.quorum() + " of " + String.join(", ", plan.administrators()) + ".");
         List<String> steps = nextSteps(plan, settings, added);

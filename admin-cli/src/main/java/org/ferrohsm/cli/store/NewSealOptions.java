@@ -2,9 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.store;
 
-import org.ferrohsm.core.seal.HolderNames;
-import org.ferrohsm.platform.Durable;
-import org.ferrohsm.platform.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,9 +18,12 @@ import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.seal.HolderNames;
 import org.ferrohsm.core.seal.SecretLines;
 import org.ferrohsm.core.seal.slip39.Slip39;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.platform.Durable;
+import org.ferrohsm.platform.PrivateFiles;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -46,7 +46,11 @@ final class NewSealOptions {
             description = "a new file for one share. Repeat it for each share, 2 to 16 times")
     List<Path> files = new ArrayList<>();
 
-    @Option(names = "--threshold", paramLabel = "N", description = "how many of the shares open the store (default with --holders: more than half, or as many as before)")
+    @Option(
+            names = "--threshold",
+            paramLabel = "N",
+            description =
+                    "how many of the shares open the store (default with --holders: more than half, or as many as before)")
     @Nullable
     Integer threshold;
 
@@ -79,7 +83,8 @@ final class NewSealOptions {
         List<String> names = files.stream()
                 .map(file -> String.valueOf(file.getFileName()).replaceFirst("\\.(txt|share)$", ""))
                 .toList();
-        boolean areDistinct = names.stream().map(HolderNames::asPerson).distinct().count() == names.size();
+        boolean areDistinct =
+                names.stream().map(HolderNames::asPerson).distinct().count() == names.size();
         return areDistinct && names.stream().allMatch(HolderNames::isName) ? names : List.of();
     }
 
@@ -99,17 +104,21 @@ final class NewSealOptions {
     }
 
     private void requireUsable() {
-        if (holders == null ? (threshold == null || files.isEmpty() || folder != null) : (files.isEmpty() == (folder == null))) {
+        if (holders == null
+                ? (threshold == null || files.isEmpty() || folder != null)
+                : (files.isEmpty() == (folder == null))) {
             throw new CliException(
                     ExitCode.USAGE,
                     "give --threshold N, and --share FILE for each share; or --holders NAMES, with either --out FOLDER or --share");
         }
         if (holders != null && holders().size() != files().size()) {
-            throw new CliException(ExitCode.USAGE, "--holders must name one person for each --share, in the same order");
+            throw new CliException(
+                    ExitCode.USAGE, "--holders must name one person for each --share, in the same order");
         }
         if (threshold == null && threshold() > files().size()) {
             throw new CliException(
-                    ExitCode.USAGE, "the threshold is " + threshold() + ": name at least as many holders, or give another --threshold");
+                    ExitCode.USAGE,
+                    "the threshold is " + threshold() + ": name at least as many holders, or give another --threshold");
         }
     }
 
@@ -177,7 +186,8 @@ final class NewSealOptions {
                 PrivateFiles.createFolders(folder);
                 Durable.sync(folder);
             } catch (IOException e) {
-                throw new CliException(ExitCode.USAGE, "cannot create the folder " + folder + ": choose another with --out");
+                throw new CliException(
+                        ExitCode.USAGE, "cannot create the folder " + folder + ": choose another with --out");
             }
         }
     }
@@ -194,7 +204,8 @@ final class NewSealOptions {
     List<String> advice() {
         return files().isEmpty()
                 ? List.of()
-                : List.of("Any " + threshold() + " of the " + files().size() + " shares" + (folder == null ? "" : " in " + folder)
+                : List.of("Any " + threshold() + " of the " + files().size() + " shares"
+                        + (folder == null ? "" : " in " + folder)
                         + " open the store. Give each to a different person, and leave none on this machine.");
     }
 }

@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.store;
 
-import org.ferrohsm.core.config.ConfigKey;
-import org.ferrohsm.core.text.ShellCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +23,8 @@ import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmHost;
 import org.ferrohsm.core.boot.HsmSeals;
+import org.ferrohsm.core.config.ConfigKey;
+import org.ferrohsm.core.text.ShellCommand;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -94,11 +94,16 @@ abstract class SealChange extends Verb {
         }
         List<String> advice = new ArrayList<>(options.advice());
         advice.add(holdersLine(SealFindings.holders(seals, name)));
-        invocation.config().values().words(ConfigKey.BACKUP_TO).stream().limit(1).forEach(place -> {
-            ShellCommand verify = ShellCommand.of("ferrohsm backup verify").argument(place);
-            options.files().stream().limit(options.threshold()).forEach(file -> verify.option("--secret", "file:" + file));
-            advice.add("Before you hand them out, check that they open the backups: " + verify + ".");
-        });
+        invocation.config().values().words(ConfigKey.BACKUP_TO).stream()
+                .limit(1)
+                .forEach(place -> {
+                    ShellCommand verify =
+                            ShellCommand.of("ferrohsm backup verify").argument(place);
+                    options.files().stream()
+                            .limit(options.threshold())
+                            .forEach(file -> verify.option("--secret", "file:" + file));
+                    advice.add("Before you hand them out, check that they open the backups: " + verify + ".");
+                });
         return advice;
     }
 
@@ -141,7 +146,9 @@ abstract class SealChange extends Verb {
             Optional<String> chosen = options.type(type);
             AtomicReference<HsmSeals.Created> result = new AtomicReference<>();
             options.withSecret(
-                    invocation, chosen, secret -> result.set(seals.initialize(name, chosen, secret, options.holders(), Hsm.actor())));
+                    invocation,
+                    chosen,
+                    secret -> result.set(seals.initialize(name, chosen, secret, options.holders(), Hsm.actor())));
             HsmSeals.Created created = Objects.requireNonNull(result.get());
             List<String> lines = new ArrayList<>(List.of(
                     "Created the store with the seal " + name + ". Add a second seal in case this one is lost."));
@@ -241,7 +248,8 @@ abstract class SealChange extends Verb {
         protected ExitCode run() {
             try (Hsm hsm = invocation.openWithoutPrivateDaemon()) {
                 SealOperations seals = seals(hsm);
-                confirmation.require(invocation.terminal(), "remove the " + existing(seals).type() + " seal " + name);
+                confirmation.require(
+                        invocation.terminal(), "remove the " + existing(seals).type() + " seal " + name);
                 seals.remove(name, invocation.secrets());
                 Remnants.mention(invocation, hsm);
                 return done(seals, "Removed the seal " + name + "." + OLD_COPIES, List.of());

@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.store;
 
-import java.util.function.Function;
-import org.ferrohsm.core.seal.ShareHolders;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -11,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
@@ -23,6 +22,7 @@ import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmHost;
 import org.ferrohsm.core.boot.HsmSeals;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.seal.ShareHolders;
 import picocli.CommandLine.Command;
 
 /** {@code seal status}. */
@@ -76,7 +76,11 @@ public final class SealStatus extends Verb {
             return show(
                     host.status(),
                     host.check(),
-                    name -> host.runtime().seals().holders(name).map(ShareHolders::names).orElse(List.of()),
+                    name -> host.runtime()
+                            .seals()
+                            .holders(name)
+                            .map(ShareHolders::names)
+                            .orElse(List.of()),
                     () -> host.runtime().seals().rotation().status(),
                     () -> Optional.of(host.runtime().seals().rootFingerprint()),
                     () -> SealFindings.warnings(
@@ -115,13 +119,15 @@ public final class SealStatus extends Verb {
             }
             rows.add(row);
             lines.add(String.format(
-                            "%s  %s  %s  %-9s  %s",
-                            seal.name() + " ".repeat(width - seal.name().length()),
-                            seal.type() + " ".repeat(typeWidth - seal.type().length()),
-                            seal.fingerprint(),
-                            row.getOrDefault("health", ""),
-                            row.getOrDefault("detail", ""))
-                    .strip() + (held.isEmpty() ? "" : ", held by " + String.join(", ", held)));
+                                    "%s  %s  %s  %-9s  %s",
+                                    seal.name() + " ".repeat(width - seal.name().length()),
+                                    seal.type()
+                                            + " ".repeat(typeWidth - seal.type().length()),
+                                    seal.fingerprint(),
+                                    row.getOrDefault("health", ""),
+                                    row.getOrDefault("detail", ""))
+                            .strip()
+                    + (held.isEmpty() ? "" : ", held by " + String.join(", ", held)));
         }
         if (checks.isEmpty()) {
             lines.add("No seal was tried: only the daemon's officers can do that.");

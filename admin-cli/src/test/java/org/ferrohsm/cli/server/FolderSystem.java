@@ -39,7 +39,7 @@ final class FolderSystem implements ServerSystem, Terminal {
     static final String FOREIGN = "foreign";
 
     String unitProperties = "SubState=running";
-    final Set<String> facts = new HashSet<>(Set.of("user ferrohsm", "user olga"));
+    final Set<String> facts = new HashSet<>(Set.of("user ferrohsm", "group ferrohsm", "user olga"));
     final Deque<String> typed = new ArrayDeque<>();
     final StringWriter printed = new StringWriter();
 
@@ -86,6 +86,8 @@ final class FolderSystem implements ServerSystem, Terminal {
             return says(facts.contains("member " + last) ? Layout.DAEMON_USER : "");
         } else if (line.matches("(id|getent passwd) .*")) {
             return is("user " + last);
+        } else if (line.equals("getent group " + Layout.DAEMON_USER)) {
+            return is("group " + last);
         } else if (line.startsWith("systemctl --quiet is-")) {
             return is(command.get(2).substring("is-".length()) + " " + last);
         } else if (line.matches("systemctl (cat|reset-failed) .*|getent .*")) {
@@ -101,6 +103,7 @@ final class FolderSystem implements ServerSystem, Terminal {
         }
         change();
         switch (command.get(0).equals("systemctl") ? command.get(1) : command.get(0)) {
+            case "groupadd" -> facts.add("group " + last);
             case "useradd" -> facts.add("user " + last);
             case "usermod" -> facts.add("member " + last);
             case "enable" -> facts.add("enabled " + last);

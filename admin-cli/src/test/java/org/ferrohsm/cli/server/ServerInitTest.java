@@ -104,15 +104,18 @@ class ServerInitTest {
         machine.typed.addAll(List.of(
                 "http://hsm.example.org",
                 "hsm.example.org",
-                "",
                 "ann",
-                "ann, bob, eve",
+                "Ann Smith, Bob, Eve",
                 place().toString(),
                 "none",
-                "olga",
                 "yes",
                 ""));
-        assertEquals(0, machine.init());
+        assertEquals(0, machine.init("--operators", "olga"));
+        assertEquals(List.of(), List.copyOf(machine.typed));
+        try (Hsm daemon = machine.daemon()) {
+            assertEquals(
+                    List.of("Ann Smith", "Bob", "Eve"), daemon.admin().seals().holders("recovery"));
+        }
 
         assertEquals(
                 Set.of("recovery", "credential"),
@@ -134,6 +137,32 @@ class ServerInitTest {
         assertEquals(List.of(), verificationKeys(layout.root()));
         assertFalse(Files.exists(handover));
         assertEquals(2, seals().size());
+    }
+
+    @Test
+    void an_account_of_the_daemon_that_lacks_its_group_gets_it_before_anybody_joins() {
+        machine.facts.remove("group ferrohsm");
+        assertEquals(0, init());
+        assertPrinted("1. Create the group ferrohsm.");
+        assertTrue(machine.facts.contains("group ferrohsm"));
+    }
+
+    @Test
+    void a_file_system_for_one_of_the_machines_own_folders_is_no_disk_that_leaves() throws IOException {
+        Path separate = Path.of("/proc");
+        assertTrue(Disk.isOnOwnDisk(separate.resolve("handover"), layout.ownFolders()));
+        Files.createSymbolicLink(layout.root().resolve("srv"), separate);
+        assertFalse(Disk.isOnOwnDisk(layout.root().resolve("srv/handover"), layout.ownFolders()));
+    }
+
+    @Test
+    void the_auditor_gets_the_verification_key_from_a_folder_that_is_a_link() throws IOException {
+        Path keys = Files.createDirectory(layout.root().resolve("keys"));
+        Path link = Files.createSymbolicLink(layout.root().resolve("mnt/keys"), keys);
+        assertEquals(0, init("--set", "audit.key.folder=" + link));
+        assertEquals(1, verificationKeys(handover.resolve("auditor")).size());
+        assertEquals(0, machine.init("--taken"));
+        assertEquals(List.of(), verificationKeys(keys));
     }
 
     @Test
@@ -362,7 +391,12 @@ class ServerInitTest {
     void an_answer_that_cannot_work_is_refused_before_anything_changes() throws IOException {
         Files.writeString(layout.root().resolve("mnt/backup/notes"), "mine");
         Path used = layout.root().resolve("mnt/backup");
+        String empty = Files.createFile(folder.resolve("tls.crt")).toString();
         Map<String, List<String>> wrong = Map.ofEntries(
+                Map.entry("must have the lines access-key-id", List.of("--s3-key", empty)),
+                Map.entry(
+                        "has no private key", List.of("--anchor", "git:git@127.0.0.1:anchor.git", "--ssh-key", empty)),
+                Map.entry("tls.crt is empty", List.of("--tls", folder.toString())),
                 Map.entry("is not a name", List.of("--holders", "ann,../bob")),
                 Map.entry("named twice", List.of("--holders", "ann,Ann,bob")),
                 Map.entry("from 2 to 3", List.of("--threshold", "4")),

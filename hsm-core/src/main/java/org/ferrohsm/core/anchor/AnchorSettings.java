@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -40,15 +41,26 @@ public record AnchorSettings(
         Clock clock) {
     /** Reads the file of the key for S3. */
     public Supplier<AccessKey> s3Keys() {
-        Properties properties = new Properties();
         Path file = s3KeyFile;
         try {
-            properties.load(new StringReader(SmallText.read(file)));
+            return parseS3Key(SmallText.read(file), file)
+                    .<Supplier<AccessKey>>map(key -> () -> key)
+                    .orElseGet(() -> s3Identity.apply(file));
         } catch (IOException e) {
             throw Fault.ARGUMENTS_BAD.because("cannot read the key for S3, audit.anchor.s3.key.file = " + file, e);
         }
+    }
+
+    /** The key in the text of such a file; empty if it names an identity instead. */
+    public static Optional<AccessKey> parseS3Key(String text, Path file) {
+        Properties properties = new Properties();
+        try {
+            properties.load(new StringReader(text));
+        } catch (IOException | IllegalArgumentException e) {
+            throw Fault.ARGUMENTS_BAD.because(file + " has a backslash that begins no valid escape", e);
+        }
         if (properties.containsKey("identity") || properties.containsKey("credentials-command")) {
-            return s3Identity.apply(file);
+            return Optional.empty();
         }
         String keyId = Setting.value(properties.getProperty("access-key-id", ""));
         String secret = Setting.value(properties.getProperty("secret-access-key", ""));
@@ -56,7 +68,6 @@ public record AnchorSettings(
             throw Fault.ARGUMENTS_BAD.because(
                     file + " must have the lines access-key-id = ID and secret-access-key = KEY, or name an identity");
         }
-        AccessKey key = new AccessKey(keyId, secret, "");
-        return () -> key;
+        return Optional.of(new AccessKey(keyId, secret, ""));
     }
 }

@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
-import org.ferrohsm.core.seal.ShareHolders;
-import org.ferrohsm.core.seal.provider.ShareDigests;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -23,7 +21,9 @@ import org.ferrohsm.core.maintenance.SealService;
 import org.ferrohsm.core.seal.RootEntry;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.SealType;
+import org.ferrohsm.core.seal.ShareHolders;
 import org.ferrohsm.core.seal.provider.SealProviders;
+import org.ferrohsm.core.seal.provider.ShareDigests;
 import org.ferrohsm.core.seal.provider.Unsealer;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.token.UncheckedStore;

@@ -4,14 +4,14 @@ package org.ferrohsm.core.boot;
 
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.seal.HolderNames;
 import org.ferrohsm.core.text.SmallText;
-import java.nio.file.Files;
-import java.nio.file.Path;
 
 /** How a daemon knows that {@code server init} has set it up. That creates the store first, so a missing one is lost. */
 public final class ServerMark {
@@ -28,7 +28,9 @@ public final class ServerMark {
 
     /** Who was given the first recovery shares of this account's store; empty if it is no server's. */
     public static List<String> holders(HsmConfig config) {
-        return appliesToThisAccount(config) ? holdersIn(Objects.requireNonNull(config.file()).resolveSibling(FILE)) : List.of();
+        return appliesToThisAccount(config)
+                ? holdersIn(Objects.requireNonNull(config.file()).resolveSibling(FILE))
+                : List.of();
     }
 
     /** The holders that such a file names. */

@@ -95,7 +95,8 @@ final class HolderFindings {
                 .stream()
                 .flatMap(event -> event.records().stream())
                 .flatMap(record -> record.info().details().stream())
-                .filter(detail -> detail.name().startsWith("seal-") && detail.value().startsWith(seal.name() + " "))
+                .filter(detail ->
+                        detail.name().startsWith("seal-") && detail.value().startsWith(seal.name() + " "))
                 .anyMatch(detail -> !detail.value().endsWith(seal.fingerprint()));
         return Optional.of(new ShareHolders(seal.fingerprint(), 0, isReplaced ? List.of() : names, List.of()));
     }

@@ -72,7 +72,8 @@ public final class RootRotation {
             }
             String change = "replace root key " + before.current().version() + ", and give the new one to these seals: "
                     + slots.stream().map(SealSlot::name).collect(Collectors.joining(", "));
-            changes.commit(application, before.entry(), before.startRotation(slots, next, random), change, keys, tx -> {});
+            changes.commit(
+                    application, before.entry(), before.startRotation(slots, next, random), change, keys, tx -> {});
         } finally {
             keys.forEach(RootKey::close);
         }

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.maintenance;
 
-import java.util.function.Consumer;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.core.fault.Fault;
@@ -32,13 +32,18 @@ record SealChanges(LayeredStore store, Function<String, StorePolicyEnforcer> con
     }
 
     /** {@code keys} are those that this process needs to follow the change. {@code also} runs in its transaction. */
-    void commit(Application application, RootEntry before, RootEntry after, String change, List<RootKey> keys, Consumer<StoreWriter> also) {
+    void commit(
+            Application application,
+            RootEntry before,
+            RootEntry after,
+            String change,
+            List<RootKey> keys,
+            Consumer<StoreWriter> also) {
         Requester requester = Gate.requester(application);
         StorePolicyEnforcer enforcer = consentTo.apply(change);
         enforcer.require(requester);
         keys.forEach(store::offer);
-        enforcer.record(
-                requester, event -> SealService.describe(event, change, after), tx -> {
+        enforcer.record(requester, event -> SealService.describe(event, change, after), tx -> {
             replace(tx, before, after);
             also.accept(tx);
         });

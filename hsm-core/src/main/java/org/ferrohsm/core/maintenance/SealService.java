@@ -2,13 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.maintenance;
 
-import java.time.Clock;
-import java.util.function.Consumer;
-import org.ferrohsm.core.seal.ShareHolders;
-import org.ferrohsm.core.seal.provider.ShareDigests;
-import org.ferrohsm.store.api.StoreWriter;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -32,13 +29,16 @@ import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootKeys;
 import org.ferrohsm.core.seal.SealSlot;
 import org.ferrohsm.core.seal.SealType;
+import org.ferrohsm.core.seal.ShareHolders;
 import org.ferrohsm.core.seal.provider.Ceremony;
 import org.ferrohsm.core.seal.provider.SealProviders;
+import org.ferrohsm.core.seal.provider.ShareDigests;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Caller;
 import org.ferrohsm.core.token.UncheckedStore;
+import org.ferrohsm.store.api.StoreWriter;
 
 /** Changes the seals of an open store. Providers are called outside transactions, so programs never wait for them. */
 public final class SealService implements AutoCloseable {
@@ -193,7 +193,12 @@ public final class SealService implements AutoCloseable {
 
     /** See {@link SealOperations#addElsewhere}. */
     public void addElsewhere(Application application, String name) {
-        add(application, name, Optional.empty(), List.of(), (chosen, root) -> providers.createElsewhere(name, chosen, root));
+        add(
+                application,
+                name,
+                Optional.empty(),
+                List.of(),
+                (chosen, root) -> providers.createElsewhere(name, chosen, root));
     }
 
     private void add(
@@ -225,22 +230,31 @@ public final class SealService implements AutoCloseable {
     }
 
     /** See {@link SealOperations#putShares}. */
-    public void putShares(Application application, String name, boolean replaces, List<String> holders, SecretBytes shares) {
+    public void putShares(
+            Application application, String name, boolean replaces, List<String> holders, SecretBytes shares) {
         if (String.join(", ", holders).length() > LONGEST_HOLDERS) {
-            throw Fault.ARGUMENTS_BAD.because(
-                    "the holders' names are too long to show to approvers: use " + LONGEST_HOLDERS + " characters or fewer in all");
+            throw Fault.ARGUMENTS_BAD.because("the holders' names are too long to show to approvers: use "
+                    + LONGEST_HOLDERS + " characters or fewer in all");
         }
         if (replaces) {
             sharesSeal(changes.keysToChange(application).entry(), name);
             rotate(application, name, holders, shares);
         } else {
-            add(application, name, Optional.of(SealType.SHARES.toString()), holders, (type, root) -> providers.create(name, type, shares, root));
+            add(
+                    application,
+                    name,
+                    Optional.of(SealType.SHARES.toString()),
+                    holders,
+                    (type, root) -> providers.create(name, type, shares, root));
         }
     }
 
     /** See {@link SealOperations#holders}. */
     public Optional<ShareHolders> holders(String name) {
-        return changes.keys().entry().slot(name).flatMap(seal -> new UncheckedStore(store).read(tx -> ShareHolders.read(tx, seal)));
+        return changes.keys()
+                .entry()
+                .slot(name)
+                .flatMap(seal -> new UncheckedStore(store).read(tx -> ShareHolders.read(tx, seal)));
     }
 
     /** When this process last compared the holders of each seal with the log, by the seal's fingerprint. The caller updates it. */
@@ -253,17 +267,24 @@ public final class SealService implements AutoCloseable {
         SealSlot seal = sharesSeal(changes.keysToChange(application).entry(), name);
         Optional<ShareHolders> stored = holders(name);
         if (stored.filter(known -> !known.names().isEmpty()).isPresent()) {
-            throw Fault.ACTION_PROHIBITED.because(
-                    "the seal " + name + " has holders already: other holders need new shares, from `ferrohsm seal rotate`");
+            throw Fault.ACTION_PROHIBITED.because("the seal " + name
+                    + " has holders already: other holders need new shares, from `ferrohsm seal rotate`");
         }
-        noteHolders(name, stored, ShareDigests.holders(seal, holders, stored.map(ShareHolders::since).orElse(0L)));
+        noteHolders(
+                name,
+                stored,
+                ShareDigests.holders(
+                        seal, holders, stored.map(ShareHolders::since).orElse(0L)));
     }
 
     /** Replaces what is {@code stored} about the holders of a seal, unless somebody else has changed that or the seal meanwhile. */
     public void noteHolders(String name, Optional<ShareHolders> stored, ShareHolders next) {
         new UncheckedStore(store).write(tx -> {
-            store.keys().entry().slot(name)
-                    .filter(seal -> seal.fingerprint().equals(next.fingerprint()) && ShareHolders.read(tx, seal).equals(stored))
+            store.keys()
+                    .entry()
+                    .slot(name)
+                    .filter(seal -> seal.fingerprint().equals(next.fingerprint())
+                            && ShareHolders.read(tx, seal).equals(stored))
                     .ifPresent(seal -> next.write(tx, seal));
             return next;
         });
@@ -272,7 +293,8 @@ public final class SealService implements AutoCloseable {
     private static SealSlot sharesSeal(RootEntry entry, String name) {
         SealSlot seal = slot(entry, name);
         if (seal.type() != SealType.SHARES) {
-            throw Fault.ARGUMENTS_BAD.because("the " + seal.type() + " seal " + name + " has no shares, and so no holders");
+            throw Fault.ARGUMENTS_BAD.because(
+                    "the " + seal.type() + " seal " + name + " has no shares, and so no holders");
         }
         return seal;
     }
@@ -313,7 +335,12 @@ public final class SealService implements AutoCloseable {
                     "no other seal has been shown to open the store, not counting TPMs and credentials, or seals that need evidence: give a passphrase or"
                             + " enough shares with --secret, or repair a seal (see `ferrohsm seal status`)");
         }
-        commit(application, keys, after, "remove the " + old.type() + " seal " + name, tx -> ShareHolders.remove(tx, old));
+        commit(
+                application,
+                keys,
+                after,
+                "remove the " + old.type() + " seal " + name,
+                tx -> ShareHolders.remove(tx, old));
     }
 
     private boolean anyOpens(List<SealSlot> slots, SecretBytes secret) {
@@ -327,13 +354,26 @@ public final class SealService implements AutoCloseable {
         }
     }
 
-    private void commit(Application application, RootKeys before, List<SealSlot> slots, String verb, SealProviders.NewSeal seal, List<String> holders) {
+    private void commit(
+            Application application,
+            RootKeys before,
+            List<SealSlot> slots,
+            String verb,
+            SealProviders.NewSeal seal,
+            List<String> holders) {
         ShareHolders held = ShareDigests.holders(seal.slot(), holders, clock.millis());
-        commit(application, before, slots, verb + " " + seal.describe() + held.describe(), tx -> held.write(tx, seal.slot()));
+        commit(
+                application,
+                before,
+                slots,
+                verb + " " + seal.describe() + held.describe(),
+                tx -> held.write(tx, seal.slot()));
     }
 
-    private void commit(Application application, RootKeys before, List<SealSlot> slots, String change, Consumer<StoreWriter> also) {
-        changes.commit(application, before.entry(), before.entry().with(slots, before.current()), change, List.of(), also);
+    private void commit(
+            Application application, RootKeys before, List<SealSlot> slots, String change, Consumer<StoreWriter> also) {
+        changes.commit(
+                application, before.entry(), before.entry().with(slots, before.current()), change, List.of(), also);
     }
 
     /** Completes a record of {@link AuditAction#SEAL_CHANGE}. */

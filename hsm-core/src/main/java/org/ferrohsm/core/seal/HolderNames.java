@@ -33,8 +33,9 @@ public final class HolderNames {
     static List<String> require(List<String> names) {
         for (String name : names) {
             if (!isName(name)) {
-                throw Fault.ARGUMENTS_BAD.because("\"" + Printable.line(name)
-                        + "\" is not a name: separate names by commas, and use letters, digits, space, dot, dash and underscore");
+                throw Fault.ARGUMENTS_BAD.because(
+                        "\"" + Printable.line(name)
+                                + "\" is not a name: separate names by commas, and use letters, digits, space, dot, dash and underscore");
             }
             if (names.stream().filter(name::equalsIgnoreCase).count() > 1) {
                 throw Fault.ARGUMENTS_BAD.because(name + " is named twice");

@@ -30,15 +30,20 @@ class HolderNamesTest {
     void a_name_is_the_same_in_another_spelling_and_only_alike_if_it_is_shortened() {
         assertEquals(
                 PEOPLE.subList(0, 2),
-                PEOPLE.stream().filter(each -> HolderNames.areSame("Änn Smith", each)).toList());
+                PEOPLE.stream()
+                        .filter(each -> HolderNames.areSame("Änn Smith", each))
+                        .toList());
         assertEquals(
                 PEOPLE.subList(0, 6),
-                PEOPLE.stream().filter(each -> HolderNames.areAlike("Änn Smith", each)).toList());
+                PEOPLE.stream()
+                        .filter(each -> HolderNames.areAlike("Änn Smith", each))
+                        .toList());
     }
 
     @Test
     void the_stored_holders_have_format_1() throws IOException {
-        ShareHolders holders = new ShareHolders("a3ba5a0ca606522c", 1767225600000L, List.of("Ann Smith", "bob"), List.of())
+        ShareHolders holders = new ShareHolders(
+                        "a3ba5a0ca606522c", 1767225600000L, List.of("Ann Smith", "bob"), List.of())
                 .noting(UUID.fromString("78553d60-0c21-0ca3-bfda-01463511b935"), List.of("ann", "eve"));
         try (InputStream golden = getClass().getResourceAsStream("holders-1.txt")) {
             byte[] stored = golden.readAllBytes();

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.admin.local;
 
-import org.ferrohsm.core.seal.ShareHolders;
 import java.util.List;
 import java.util.Optional;
 import org.ferrohsm.core.admin.SealOperations;
+import org.ferrohsm.core.seal.ShareHolders;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /** The seals of a store that is open. */
@@ -62,7 +62,11 @@ record LocalSeals(LocalAdministration hsm) implements SealOperations {
 
     @Override
     public List<String> holders(String name) {
-        return hsm.asOfficer("list the holders of shares").seals().holders(name).map(ShareHolders::names).orElse(List.of());
+        return hsm.asOfficer("list the holders of shares")
+                .seals()
+                .holders(name)
+                .map(ShareHolders::names)
+                .orElse(List.of());
     }
 
     @Override

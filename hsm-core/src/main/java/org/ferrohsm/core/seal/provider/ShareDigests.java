@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.seal.provider;
 
-import org.ferrohsm.core.seal.ShareHolders;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.seal.SealFields;
 import org.ferrohsm.core.seal.SealSlot;
 import org.ferrohsm.core.seal.SealType;
+import org.ferrohsm.core.seal.ShareHolders;
 import org.ferrohsm.core.seal.slip39.Share;
 import org.ferrohsm.crypto.primitive.HmacSha256;
 
