@@ -137,6 +137,16 @@ class CertImportTest extends LineTest {
         }
     }
 
+    @Test
+    void a_public_key_is_imported_with_the_id_that_is_asked_for() {
+        run(ExitCode.OK, "key export web --out %web.pub");
+        String line = "key import %web.pub --label partner --json --id ";
+
+        assertEquals("0c", user(line + "0c").json().get("id").asText());
+        assertEquals("0c", user(line + "0c").json().get("id").asText());
+        assertContains(user(ExitCode.REFUSED, line + "0d").err(), "with other options");
+    }
+
     private static Date newYear(String year) {
         return Date.from(Instant.parse(year + "-01-01T00:00:00Z"));
     }

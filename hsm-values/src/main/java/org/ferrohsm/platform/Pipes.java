@@ -14,9 +14,14 @@ public final class Pipes {
     private static final int TYPE = 0xf000;
     private static final int PIPE = 0x1000;
     private static final int CHARACTER_DEVICE = 0x2000;
+    private static final Set<String> STANDARD_INPUT = Set.of("/dev/stdin", "/dev/fd/0", "/proc/self/fd/0");
     private static final Set<String> STANDARD_OUTPUT = Set.of("-", "/dev/stdout", "/dev/fd/1", "/proc/self/fd/1");
 
     private Pipes() {}
+
+    public static boolean isStandardInput(Path path) {
+        return STANDARD_INPUT.contains(path.toString());
+    }
 
     public static boolean isStandardOutput(Path path) {
         return STANDARD_OUTPUT.contains(path.toString());

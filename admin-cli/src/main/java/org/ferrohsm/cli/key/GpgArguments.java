@@ -23,6 +23,7 @@ import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.core.admin.SignatureFormat;
 import org.ferrohsm.core.openpgp.Sha2;
+import org.ferrohsm.platform.Pipes;
 import org.jspecify.annotations.Nullable;
 
 /** A command line and its file of options, read as gpg reads them. */
@@ -252,7 +253,8 @@ final class GpgArguments {
     boolean hasPassphraseInInput() {
         return value("passphrase-fd").equals(Optional.of("0"))
                 || value("passphrase-file")
-                        .filter(Set.of("/dev/stdin", "/dev/fd/0", "/proc/self/fd/0")::contains)
+                        .map(Path::of)
+                        .filter(Pipes::isStandardInput)
                         .isPresent();
     }
 

@@ -30,6 +30,7 @@ import org.ferrohsm.core.openpgp.OpenPgpKey;
 import org.ferrohsm.core.openpgp.Packets;
 import org.ferrohsm.core.openpgp.Sha2;
 import org.ferrohsm.platform.Durable;
+import org.ferrohsm.platform.Pipes;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -102,7 +103,8 @@ public final class KeyGpg extends Verb {
         Optional<Path> in = gpg.operands().stream()
                 .filter(name -> !name.equals("-"))
                 .findFirst()
-                .map(Path::of);
+                .map(Path::of)
+                .filter(file -> !Pipes.isStandardInput(file));
         Path out = output(gpg, in.map(file -> FileSet.beside(file, format)));
         if (input == null) {
             if (in.isEmpty() && gpg.hasPassphraseInInput()) {

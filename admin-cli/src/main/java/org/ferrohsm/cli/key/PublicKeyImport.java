@@ -39,8 +39,10 @@ record PublicKeyImport(Invocation invocation, Hsm hsm, Token token, Session sess
                 .put(Cka.CKA_CLASS, Cko.CKO_PUBLIC_KEY)
                 .put(Cka.CKA_TOKEN, true)
                 .put(Cka.CKA_PRIVATE, false)
-                .put(Cka.CKA_LABEL, label)
-                .put(Cka.CKA_ID, session.random(8));
+                .put(Cka.CKA_LABEL, label);
+        if (more.get(Cka.CKA_ID) == null) {
+            key.put(Cka.CKA_ID, session.random(8));
+        }
         more.types().forEach(attribute -> key.put(attribute, Objects.requireNonNull(more.get(attribute))));
         KeyUsage.permitPair(uses, Template.builder(), key);
         NamedKey named = hsm.admin().named().read(session.handle(), label);
