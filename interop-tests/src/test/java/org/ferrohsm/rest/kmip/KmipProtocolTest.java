@@ -31,6 +31,8 @@ import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import org.ferrohsm.core.admin.KmipOperations.State;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Batches, attributes, limits and failures. */
 class KmipProtocolTest extends KmipSiteTest {
@@ -85,6 +87,51 @@ class KmipProtocolTest extends KmipSiteTest {
         assertRefused(
                 ResultReason.INVALID_FIELD,
                 () -> client.call(Operation.MODIFY_ATTRIBUTE, id(id), attribute("x-host", "d")));
+    }
+
+    @Test
+    void locate_searches_by_the_attributes_in_a_template_too() {
+        KmipClient client = connect(4);
+        Item group = attribute("Object Group", "templated");
+        String first = client.add(createAes(group, named("templated-1")));
+        String second = client.add(createAes(group, named("templated-2")));
+        client.create("templated-3");
+        assertEquals(List.of(first, second), client.locate(structure(Tag.TEMPLATE_ATTRIBUTE, group)));
+        assertEquals(List.of(second), client.locate(named("templated-2"), structure(Tag.TEMPLATE_ATTRIBUTE, group)));
+        assertEquals(List.of(), client.locate(named("templated-3"), structure(Tag.TEMPLATE_ATTRIBUTE, group)));
+        assertRefused(
+                ResultReason.FEATURE_NOT_SUPPORTED,
+                () -> client.locate(structure(Tag.TEMPLATE_ATTRIBUTE, structure(Tag.NAME))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_new_key_takes_only_the_extractable_and_sensitive_that_it_has_anyway(boolean held) throws Exception {
+        KmipClient client = connect(held ? app : enrol("sealed", "create"));
+        client.minor = 4;
+        Item[] right = {flag("Extractable", held), flag("Sensitive", !held)};
+        String pair = client.call(
+                        Operation.CREATE_KEY_PAIR,
+                        Messages.template(Tag.COMMON_TEMPLATE_ATTRIBUTE, 4, 2048),
+                        structure(Tag.PRIVATE_KEY_TEMPLATE_ATTRIBUTE, right),
+                        structure(Tag.PUBLIC_KEY_TEMPLATE_ATTRIBUTE, flag("Extractable", true)))
+                .get(Tag.PRIVATE_KEY_UNIQUE_IDENTIFIER)
+                .asText();
+        for (String id : List.of(client.add(createAes(right)), pair)) {
+            assertItem(
+                    Item.flag(Tag.ATTRIBUTE_VALUE, held),
+                    client.values(id, "Extractable").get(0));
+        }
+        for (Item wrong : List.of(flag("Extractable", !held), flag("Sensitive", held))) {
+            String refusal = assertRefused(
+                    ResultReason.FEATURE_NOT_SUPPORTED, () -> client.add(createAes(named("contrary"), wrong)));
+            assertTrue(refusal.contains("the right fetch"), refusal);
+        }
+        assertEquals(List.of(), client.locate("contrary"));
+    }
+
+    private static Item flag(String name, boolean value) {
+        return attribute(name, Item.flag(Tag.ATTRIBUTE_VALUE, value));
     }
 
     @Test

@@ -5,13 +5,19 @@ package org.ferrohsm.rest.kmip;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.ferrohsm.core.admin.KmipOperations;
 import org.ferrohsm.core.admin.KmipOperations.ManagedObject;
 import org.ferrohsm.core.admin.KmipOperations.State;
 
-/** One item of a batch, with all that is needed to carry it out. */
-record Call(KmipOperations daemon, String credential, Item payload, Batch batch, Clock clock) {
+/**
+ * One item of a batch, with all that is needed to carry it out.
+ *
+ * @param canFetch asks the daemon whether the client has the right {@code fetch}, so that its new keys are held
+ */
+record Call(
+        KmipOperations daemon, String credential, BooleanSupplier canFetch, Item payload, Batch batch, Clock clock) {
     private static final Pattern ID = Pattern.compile("[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}");
 
     List<Item> perform(Operation operation) {

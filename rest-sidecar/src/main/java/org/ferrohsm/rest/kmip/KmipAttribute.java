@@ -26,6 +26,8 @@ record KmipAttribute(String name, int index, Item value) {
     static final String PARAMETERS = "Cryptographic Parameters";
     static final String ACTIVATION_DATE = "Activation Date";
     static final String LINK = "Link";
+    static final String SENSITIVE = "Sensitive";
+    static final String EXTRACTABLE = "Extractable";
 
     /** Fields of Secret Data and of keys that are only bytes, which are kept like attributes. No client can give these names. */
     static final String SECRET_TYPE = ":type";
@@ -174,8 +176,8 @@ record KmipAttribute(String name, int index, Item value) {
                                 Item.text(Tag.LINKED_OBJECT_IDENTIFIER, id.toString())))));
         if (minor >= 4) {
             boolean leaves = object.held() || object.kind() == Kind.PUBLIC_KEY;
-            all.add(of("Sensitive", Item.flag(tag, !leaves)));
-            all.add(of("Extractable", Item.flag(tag, leaves)));
+            all.add(of(SENSITIVE, Item.flag(tag, !leaves)));
+            all.add(of(EXTRACTABLE, Item.flag(tag, leaves)));
         }
         storedIn(object).stream().filter(each -> each.isIn(minor)).forEach(all::add);
         return all;

@@ -11,10 +11,12 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
+import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.KmipOperations;
 import org.ferrohsm.core.admin.ServiceOperations;
 import org.ferrohsm.core.admin.ServiceOperations.Identity;
@@ -132,8 +134,13 @@ public final class KmipServer implements TlsListener.Protocol {
                             // A test of the connection must fail if the daemon is away, or the credential revoked.
                             service.identify(credential.get());
                         }
+                        BooleanSupplier canFetch = () -> service.identify(credential.get())
+                                .client()
+                                .rights()
+                                .contains(Right.FETCH);
                         try {
-                            return new Call(daemon, credential.get(), payload, batch, clock).perform(operation);
+                            return new Call(daemon, credential.get(), canFetch, payload, batch, clock)
+                                    .perform(operation);
                         } catch (HsmException e) {
                             if (e.fault() == Fault.KEY_HANDLE_INVALID && operation != Operation.LOCATE) {
                                 batch.findId(payload).ifPresent(id -> reportUnknown(operation, id, e));

@@ -37,6 +37,7 @@ final class ObjectOperations {
         }
         Template template = new Template(call.payload(), Tag.TEMPLATE_ATTRIBUTE);
         template.takeIfEqual(KmipAttribute.OBJECT_TYPE, Item.enumeration(Tag.ATTRIBUTE_VALUE, type.asEnumeration()));
+        template.takeExtractable(call.canFetch());
         int bits = template.takeBits(Codes.AES);
         boolean active = template.takeActivation(call.clock());
         ManagedObject key = call.daemon().create(call.credential(), Kind.SYMMETRIC_KEY, bits, template.details());
@@ -47,6 +48,8 @@ final class ObjectOperations {
         Template common = new Template(call.payload(), Tag.COMMON_TEMPLATE_ATTRIBUTE);
         Template ofPrivate = new Template(call.payload(), Tag.PRIVATE_KEY_TEMPLATE_ATTRIBUTE).over(common);
         Template ofPublic = new Template(call.payload(), Tag.PUBLIC_KEY_TEMPLATE_ATTRIBUTE).over(common);
+        ofPrivate.takeExtractable(call.canFetch());
+        ofPublic.takeExtractable(() -> true);
         int bits = ofPrivate.takeBits(Codes.RSA);
         if (bits != ofPublic.takeBits(Codes.RSA)) {
             throw ResultReason.INVALID_FIELD.because("both halves of a pair must have the same Cryptographic Length");
@@ -72,8 +75,7 @@ final class ObjectOperations {
         byte[] value = KeyBlocks.read(block, template);
         boolean active = template.takeActivation(call.clock());
         template.takeIfEqual(KmipAttribute.OBJECT_TYPE, Item.enumeration(Tag.ATTRIBUTE_VALUE, Codes.objectType(kind)));
-        template.takeIfEqual("Sensitive", Item.flag(Tag.ATTRIBUTE_VALUE, false));
-        template.takeIfEqual("Extractable", Item.flag(Tag.ATTRIBUTE_VALUE, true));
+        template.takeExtractable(() -> true);
         KmipAttribute format = kept(KmipAttribute.SECRET_FORMAT, block.get(Tag.KEY_FORMAT_TYPE));
         Details details = kind == Kind.SECRET_DATA
                 ? template.details(kept(KmipAttribute.SECRET_TYPE, object.get(Tag.SECRET_DATA_TYPE)), format)

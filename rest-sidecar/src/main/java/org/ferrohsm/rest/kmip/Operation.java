@@ -16,7 +16,15 @@ enum Operation {
             Tag.PRIVATE_KEY_TEMPLATE_ATTRIBUTE,
             Tag.PUBLIC_KEY_TEMPLATE_ATTRIBUTE),
     REGISTER(0x03, 0, Tag.OBJECT_TYPE, Tag.TEMPLATE_ATTRIBUTE, Tag.SYMMETRIC_KEY, Tag.SECRET_DATA),
-    LOCATE(0x08, 0, Tag.MAXIMUM_ITEMS, Tag.OFFSET_ITEMS, Tag.STORAGE_STATUS_MASK, Tag.ATTRIBUTE),
+    /** The specification has no Template-Attribute here, but some clients put their attributes into one. */
+    LOCATE(
+            0x08,
+            0,
+            Tag.MAXIMUM_ITEMS,
+            Tag.OFFSET_ITEMS,
+            Tag.STORAGE_STATUS_MASK,
+            Tag.ATTRIBUTE,
+            Tag.TEMPLATE_ATTRIBUTE),
     /** No key here is wrapped or on a curve, so its wrap type and compression change nothing. */
     GET(0x0A, 0, Tag.UNIQUE_IDENTIFIER, Tag.KEY_FORMAT_TYPE, Tag.KEY_WRAP_TYPE, Tag.KEY_COMPRESSION_TYPE),
     GET_ATTRIBUTES(0x0B, 0, Tag.UNIQUE_IDENTIFIER, Tag.ATTRIBUTE_NAME),

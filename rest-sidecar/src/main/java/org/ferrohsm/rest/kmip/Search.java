@@ -43,9 +43,9 @@ final class Search {
 
     private Search(Call call) {
         this.call = call;
-        wanted = call.payload().all(Tag.ATTRIBUTE).stream()
-                .map(KmipAttribute::read)
-                .toList();
+        Template given = new Template(call.payload(), Tag.TEMPLATE_ATTRIBUTE);
+        given.add(call.payload());
+        wanted = given.all();
         wanted.forEach(this::narrow);
         int storage = number(Tag.STORAGE_STATUS_MASK);
         matchesNothing |= storage != 0 && (storage & ONLINE) == 0;

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.KmipOperations.Attribute;
@@ -42,6 +43,10 @@ final class Template {
         attributes.add(KmipAttribute.of(name, value));
     }
 
+    List<KmipAttribute> all() {
+        return List.copyOf(attributes);
+    }
+
     /** Adds the attributes that are common to a pair, where this half has none of its own. */
     Template over(Template common) {
         Set<String> own = attributes.stream().map(KmipAttribute::name).collect(Collectors.toSet());
@@ -74,6 +79,23 @@ final class Template {
     /** Takes out an attribute that only repeats what holds anyway. Another value stays, and is refused with the rest. */
     void takeIfEqual(String name, Item value) {
         attributes.removeIf(KmipAttribute.of(name, value)::hasValueOf);
+    }
+
+    /** Takes out Extractable and Sensitive, which can only repeat whether the client will be able to fetch the object. */
+    void takeExtractable(BooleanSupplier canBeFetched) {
+        for (String name : List.of(KmipAttribute.EXTRACTABLE, KmipAttribute.SENSITIVE)) {
+            take(name).ifPresent(given -> {
+                boolean leaves = canBeFetched.getAsBoolean();
+                boolean value = leaves == name.equals(KmipAttribute.EXTRACTABLE);
+                if (!given.hasValueOf(KmipAttribute.of(name, Item.flag(Tag.ATTRIBUTE_VALUE, value)))) {
+                    throw ResultReason.FEATURE_NOT_SUPPORTED.because(
+                            name + " must be " + value + " or left out, because "
+                                    + (leaves
+                                            ? "public keys, and all objects of a client with the right fetch, can be fetched"
+                                            : "the keys of a client without the right fetch never leave the token"));
+                }
+            });
+        }
     }
 
     /** Takes out an attribute that must be there. */

@@ -55,7 +55,7 @@ class KmipFuzzTest {
         Batch.Server server = new Batch.Server() {
             @Override
             public List<Item> perform(Operation operation, Item payload, Batch batch) {
-                return new Call(daemon, "", payload, batch, Clock.systemUTC()).perform(operation);
+                return new Call(daemon, "", () -> true, payload, batch, Clock.systemUTC()).perform(operation);
             }
 
             @Override
