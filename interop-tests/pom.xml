@@ -222,7 +222,7 @@
     <!-- What differs by mode or JDK runs again in every `make test`. The profile `repeats` has longer lists. -->
     <provider.daemon.tests>org/ferrohsm/jca/ServiceTableTest.java, org/ferrohsm/jca/ManyThreadsTest.java</provider.daemon.tests>
     <programs.daemon.tests>CallsIT, JavaHostsIT, LiveProcessesIT</programs.daemon.tests>
-    <programs.second-jdk.tests>CallsIT, JavaHostsIT, LauncherIT</programs.second-jdk.tests>
+    <programs.second-jdk.tests>CallsIT, JavaHostsIT, JavaToolsIT, LauncherIT</programs.second-jdk.tests>
   </properties>
 
   <profiles>
@@ -236,7 +236,8 @@
         </provider.daemon.tests>
         <programs.daemon.tests>CallsIT, JavaHostsIT, LiveProcessesIT, Pkcs11Tool*IT, SlotsIT, SshIT, WebServersIT</programs.daemon.tests>
         <programs.second-jdk.tests>
-          CallsIT, JavaHostsIT, LauncherIT, BadSurroundingsIT, DaemonIT, ForkIT, LiveProcessesIT, OneChainIT, Pkcs11SealIT, ReadmeIT
+          CallsIT, JavaHostsIT, JavaToolsIT, LauncherIT, BadSurroundingsIT, DaemonIT, ForkIT, LiveProcessesIT, OneChainIT, Pkcs11SealIT,
+          ReadmeIT
         </programs.second-jdk.tests>
       </properties>
       <build>

@@ -152,7 +152,10 @@ final class WindowsPlatform implements Platform {
                     .getField("NOSHARE_READ")
                     .get(null);
             FileChannel.open(file, StandardOpenOption.WRITE, alone).close();
-        } catch (ReflectiveOperationException | FileSystemException e) {
+        } catch (ReflectiveOperationException e) {
+            throw new IOException(
+                    "this Java cannot make " + file + " private: add the module jdk.unsupported to it", e);
+        } catch (FileSystemException e) {
             throw new FileSystemException(
                     file.toString(),
                     null,

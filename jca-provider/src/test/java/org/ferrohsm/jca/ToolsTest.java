@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The JDK's own tools, run as docs/use/java.md says. */
+/** The JDK's own tools, with only the module that a local store needs. */
 @Tag("slow")
 class ToolsTest {
 

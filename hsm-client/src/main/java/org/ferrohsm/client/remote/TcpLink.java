@@ -50,7 +50,9 @@ final class TcpLink implements AutoCloseable {
         channel.configureBlocking(false);
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
         channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
-        if (channel.supportedOptions().contains(ExtendedSocketOptions.TCP_KEEPIDLE)) {
+        // keytool and jarsigner start without this module. They end too soon to need keepalive probes.
+        if (ModuleLayer.boot().findModule("jdk.net").isPresent()
+                && channel.supportedOptions().contains(ExtendedSocketOptions.TCP_KEEPIDLE)) {
             channel.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, KEEPALIVE_SECONDS);
         }
         for (boolean done = channel.connect(address); !done; done = channel.finishConnect()) {

@@ -81,6 +81,7 @@ public final class HttpSender {
     /** The same as {@link #send}, for a program that ends after a few requests. It does without {@link #client} if it can. */
     public HttpAnswer sendOneOfFew(String method, URI uri, Map<String, String> headers, byte[] body)
             throws IOException {
+        requireModule(uri);
         if (!BLOCKING_METHODS.contains(method)
                 || body.length > MAX_BLOCKING_BODY
                 || proxies.route(uri).isPresent()
@@ -132,6 +133,7 @@ public final class HttpSender {
             @Nullable OutputStream file,
             Duration within)
             throws IOException {
+        requireModule(uri);
         HttpRequest.Builder request = request(uri)
                 .method(
                         method,
@@ -174,6 +176,14 @@ public final class HttpSender {
             throw interrupted(uri, e);
         } finally {
             exchange.cancel(true);
+        }
+    }
+
+    /** The JDK's own tools start without this module. The failure would be an Error, which no caller reports. */
+    private static void requireModule(URI uri) throws IOException {
+        if (ModuleLayer.boot().findModule("java.net.http").isEmpty()) {
+            throw new IOException(uri.getAuthority() + " cannot be reached: this JVM runs without the module"
+                    + " java.net.http: add it, with -J--add-modules=ALL-DEFAULT if this is keytool or jarsigner");
         }
     }
 
