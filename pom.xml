@@ -114,6 +114,7 @@
     <checker-qual.version>3.55.1</checker-qual.version>
     <postgresql.version>42.7.15</postgresql.version>
     <slf4j.version>2.0.17</slf4j.version>
+    <snakeyaml.version>2.5</snakeyaml.version>
     <spring-boot.version>4.1.2</spring-boot.version>
     <!-- The starter also has a health indicator for this one, whose interface is in another package. -->
     <spring-boot-3.version>3.5.16</spring-boot-3.version>

@@ -67,6 +67,28 @@
       <version>${jackson-annotations.version}</version>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>org.ferrohsm</groupId>
+      <artifactId>ferrohsm-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- For a build that has not nested it in ferrohsm-test yet. -->
+    <dependency>
+      <groupId>org.ferrohsm</groupId>
+      <artifactId>hsm-local</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+      <version>${snakeyaml.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -9,11 +9,15 @@ import java.security.PrivateKey;
 import java.security.ProviderException;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.apache.commons.logging.Log;
@@ -21,26 +25,31 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key pair in the token, whose newest version that has a certificate and can sign is read at each use. A rotation retires a key
+ * A key pair in the token, whose newest version that has a valid certificate and can sign is read at each use. A rotation retires a key
  * at once, so any interval between two readings would be one of failed handshakes.
  */
 final class CertifiedKey {
     private static final Log LOG = LogFactory.getLog(CertifiedKey.class);
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
     private static final long PAUSE_MILLIS = 20;
 
     private final KeyStore token;
     private final String label;
+    private final Clock clock;
+    private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
     /** The {@link System#nanoTime} at which handshakes stop waiting, while the key lacks its certificate. */
     private final AtomicReference<@Nullable Long> deadline = new AtomicReference<>();
 
-    /** The alias of the version that served before the newest had a certificate. It saves a listing of the token. */
+    /** The alias of the version that served before the newest had a valid certificate. It saves a listing of the token. */
     private volatile String older;
 
+    private volatile @Nullable KeyVersion lastValid;
+
     /** @throws ProviderException if no version can serve */
-    CertifiedKey(KeyStore token, String label) {
+    CertifiedKey(KeyStore token, String label, Clock clock) {
         this.token = token;
+        this.clock = clock;
         this.label = label;
         this.older = label;
         current(false);
@@ -55,12 +64,18 @@ final class CertifiedKey {
         return current(false);
     }
 
-    /** As {@link #current()}, but between {@code key rotate} and the new certificate it waits for that. */
-    KeyVersion awaited() {
-        return current(true);
+    /** @throws ProviderException also if no version has a valid certificate */
+    Instant expiry() {
+        KeyVersion version = current();
+        version.invalidity(clock.instant()).ifPresent(reason -> {
+            throw new ProviderException("the key " + label + " has no valid certificate: " + reason
+                    + ". Give it one with `ferrohsm cert sign` or `cert import`");
+        });
+        return version.expiry();
     }
 
-    private KeyVersion current(boolean waits) {
+    /** @param waits whether to wait for the new certificate after {@code key rotate}, which an event loop must never do */
+    KeyVersion current(boolean waits) {
         try {
             while (true) {
                 KeyVersion version = newest();
@@ -102,24 +117,51 @@ final class CertifiedKey {
                 : "no key, or more than one, has the label " + label + ": see `ferrohsm key list`";
     }
 
+    /** Without a valid version, the newest one serves: peers can then say what is wrong, and probes still get an answer. */
     private @Nullable KeyVersion newest() throws GeneralSecurityException {
-        KeyVersion version = read(label);
-        if (version != null) {
+        KeyVersion newest = read(label);
+        KeyVersion valid = valid(newest);
+        if (valid != null) {
             older = label;
-            return version;
+            return valid;
         }
-        version = read(older);
-        if (version != null) {
-            return version;
+        valid = valid(read(older));
+        if (valid != null) {
+            return valid;
         }
         for (String alias : olderAliases()) {
-            version = read(alias);
-            if (version != null) {
+            KeyVersion version = read(alias);
+            valid = valid(version);
+            if (valid != null) {
                 older = alias;
-                return version;
+                return valid;
             }
+            newest = newest == null ? version : newest;
         }
-        return null;
+        return newest;
+    }
+
+    /**
+     * The version with a chain that is valid now, if there is one. A key has one certificate in the token, so after a renewal that
+     * begins later, only this object still has the valid one.
+     */
+    private @Nullable KeyVersion valid(@Nullable KeyVersion version) {
+        if (version == null) {
+            return null;
+        }
+        Instant now = clock.instant();
+        String invalidity = version.invalidity(now).orElse(null);
+        if (invalidity == null) {
+            lastValid = version;
+            return version;
+        }
+        if (reported.add(invalidity)) {
+            LOG.warn("TLS with the key " + label + ": " + invalidity + ". It is served only if no other is valid");
+        }
+        KeyVersion last = lastValid;
+        return last != null && last.hasKeyOf(version) && last.invalidity(now).isEmpty()
+                ? new KeyVersion(version.key(), last.chain())
+                : null;
     }
 
     /** NAME@10, NAME@9 and so on. */

@@ -35,14 +35,16 @@ final class CurrentKeyManager extends X509ExtendedKeyManager {
     private record Known(KeyVersion version, String alias, X509ExtendedKeyManager manager) {}
 
     private final CertifiedKey key;
+    private final boolean waits;
     private volatile List<Known> recent = List.of();
 
-    CurrentKeyManager(CertifiedKey key) {
+    CurrentKeyManager(CertifiedKey key, boolean waits) {
         this.key = key;
+        this.waits = waits;
     }
 
     private X509ExtendedKeyManager current() {
-        KeyVersion version = key.awaited();
+        KeyVersion version = key.current(waits);
         return find(known -> known.version().equals(version))
                 .orElseGet(() -> add(version))
                 .manager();

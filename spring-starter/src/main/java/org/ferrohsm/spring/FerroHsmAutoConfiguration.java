@@ -5,6 +5,7 @@ package org.ferrohsm.spring;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.time.Clock;
 import org.ferrohsm.jca.FerroHsmProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -39,7 +40,7 @@ public final class FerroHsmAutoConfiguration {
 
     @Bean
     TokenBundles ferroHsmSslBundles(@Qualifier("ferroHsmKeyStore") KeyStore keys, Environment environment) {
-        return new TokenBundles(keys, FerroHsmProperties.of(environment).ssl().bundle());
+        return new TokenBundles(keys, FerroHsmProperties.of(environment).ssl().bundle(), Clock.systemUTC());
     }
 
     @Bean
@@ -54,7 +55,7 @@ public final class FerroHsmAutoConfiguration {
         @Bean
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
         static RegisteredProvider ferroHsmRegistration(Environment environment) {
-            return new RegisteredProvider(FerroHsmProperties.of(environment));
+            return new RegisteredProvider(environment);
         }
 
         /**

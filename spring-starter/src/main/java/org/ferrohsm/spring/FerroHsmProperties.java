@@ -11,6 +11,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
 import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
 import org.springframework.core.env.Environment;
 
@@ -27,6 +28,7 @@ public record FerroHsmProperties(
         @DefaultValue("") String mode,
         @DefaultValue Map<String, String> settings,
         @DefaultValue Ssl ssl) {
+    private static final ConfigurationPropertyName PIN = ConfigurationPropertyName.of("ferrohsm.pin");
 
     /** The SSL bundles, by name. */
     public record Ssl(@DefaultValue Map<String, Bundle> bundle) {}
@@ -46,10 +48,20 @@ public record FerroHsmProperties(
     public static FerroHsmProperties of(Environment environment) {
         BindHandler strict = new NoUnboundElementsBindHandler(BindHandler.DEFAULT, new UnboundElementsSourceFilter());
         try {
-            return Binder.get(environment).bindOrCreate("ferrohsm", Bindable.of(FerroHsmProperties.class), strict);
+            FerroHsmProperties properties =
+                    Binder.get(environment).bindOrCreate("ferrohsm", Bindable.of(FerroHsmProperties.class), strict);
+            WrittenValues.checkLabel(environment, "ferrohsm.token");
+            for (String name : properties.ssl().bundle().keySet()) {
+                WrittenValues.checkLabel(environment, "ferrohsm.ssl.bundle." + name + ".key");
+            }
+            return properties;
         } catch (BindException e) {
             if (!(e.getCause() instanceof UnboundConfigurationPropertiesException unbound)) {
                 throw e;
+            }
+            // YAML reads a PIN in braces as a map, and the PIN is then part of a property's name.
+            if (unbound.getUnboundProperties().stream().anyMatch(property -> PIN.isAncestorOf(property.getName()))) {
+                throw new IllegalArgumentException(PIN + " is a list or a map: in YAML, put it in single quotes");
             }
             throw new IllegalArgumentException("FerroHSM has no property "
                     + unbound.getUnboundProperties().stream()

@@ -25,8 +25,15 @@ final class ProviderArgument {
         if (properties.namesPinSource()) {
             values.put("pin", properties.pin());
         }
-        StringBuilder text = new StringBuilder(ofJavaSecurity()).append('\n');
+        String inherited = ofJavaSecurity();
+        if (!properties.pin().isEmpty() && !properties.namesPinSource()) {
+            // The provider would try a configured PIN before the one that it is given.
+            values.remove("pin");
+            inherited = inherited.replaceAll("(?m)^\\h*pin\\h*=.*$", "");
+        }
+        StringBuilder text = new StringBuilder(inherited).append('\n');
         if (!properties.token().isEmpty()) {
+            values.remove("token");
             text.append(line("token", "token:" + properties.token()));
         }
         values.forEach((key, value) -> text.append(line(key, key + " = \"" + value + "\"")));

@@ -13,9 +13,12 @@ import org.springframework.boot.ssl.SslStoreBundle;
 final class TokenBundle implements SslBundle {
     private final CertifiedKey key;
     private final Supplier<SslBundle> base;
+    private final boolean waits;
 
-    TokenBundle(CertifiedKey key, Supplier<SslBundle> base) {
+    /** @param waits whether a handshake may block its thread until a rotated key has a certificate */
+    TokenBundle(CertifiedKey key, Supplier<SslBundle> base, boolean waits) {
         this.key = key;
+        this.waits = waits;
         this.base = base;
     }
 
@@ -42,7 +45,8 @@ final class TokenBundle implements SslBundle {
     @Override
     public SslManagerBundle getManagers() {
         return SslManagerBundle.of(
-                new CurrentKeyManager(key).factory(), base.get().getManagers().getTrustManagerFactory());
+                new CurrentKeyManager(key, waits).factory(),
+                base.get().getManagers().getTrustManagerFactory());
     }
 
     /** The bundle's key store, by which {@link WebServers} recognises it in a server's configuration. */
@@ -51,8 +55,8 @@ final class TokenBundle implements SslBundle {
             super(key.label(), key::current);
         }
 
-        SslBundle bundle() {
-            return TokenBundle.this;
+        SslBundle bundle(boolean mayWait) {
+            return new TokenBundle(key, base, mayWait);
         }
     }
 }

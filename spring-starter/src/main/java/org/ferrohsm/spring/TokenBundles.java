@@ -3,6 +3,7 @@
 package org.ferrohsm.spring;
 
 import java.security.KeyStore;
+import java.time.Clock;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -17,7 +18,7 @@ final class TokenBundles implements SslBundleRegistrar {
     private final Map<String, FerroHsmProperties.Bundle> bundles;
     private final Map<String, CertifiedKey> keys = new TreeMap<>();
 
-    TokenBundles(KeyStore token, Map<String, FerroHsmProperties.Bundle> bundles) {
+    TokenBundles(KeyStore token, Map<String, FerroHsmProperties.Bundle> bundles, Clock clock) {
         this.bundles = bundles;
         bundles.forEach((name, bundle) -> {
             if (bundle.key().isEmpty()) {
@@ -27,7 +28,7 @@ final class TokenBundles implements SslBundleRegistrar {
                 throw new IllegalArgumentException(
                         "ferrohsm.ssl.bundle." + name + ".based-on must name a bundle of spring.ssl.bundle");
             }
-            keys.put(name, new CertifiedKey(token, bundle.key()));
+            keys.put(name, new CertifiedKey(token, bundle.key(), clock));
         });
     }
 
@@ -43,18 +44,19 @@ final class TokenBundles implements SslBundleRegistrar {
                             key,
                             () -> base.isEmpty()
                                     ? SslBundle.of(SslStoreBundle.NONE)
-                                    : ((SslBundles) registry).getBundle(base)));
+                                    : ((SslBundles) registry).getBundle(base),
+                            false));
         });
     }
 
     /**
      * When the certificate of each bundle expires.
      *
-     * @throws java.security.ProviderException if a bundle has no key that can sign
+     * @throws java.security.ProviderException if a bundle has no key that can sign and has a valid certificate
      */
     Map<String, String> expiries() {
         Map<String, String> expiries = new TreeMap<>();
-        keys.forEach((name, key) -> expiries.put(name, key.current().expiry().toString()));
+        keys.forEach((name, key) -> expiries.put(name, key.expiry().toString()));
         return expiries;
     }
 }

@@ -35,10 +35,12 @@ final class WebServers implements ApplicationListener<ApplicationEvent> {
         Object server = event.getSource();
         Method tomcat = ReflectionUtils.findMethod(server.getClass(), "getTomcat");
         Method jetty = ReflectionUtils.findMethod(server.getClass(), "getServer");
+        // Only a servlet container is known to give each handshake a thread of its own, which may wait.
+        boolean waits = event.getClass().getSimpleName().startsWith("Servlet");
         if (tomcat != null) {
-            OfTomcat.follow(get(tomcat, server));
+            OfTomcat.follow(get(tomcat, server), waits);
         } else if (jetty != null && jetty.getReturnType().getName().startsWith("org.eclipse.jetty.")) {
-            OfJetty.follow(get(jetty, server));
+            OfJetty.follow(get(jetty, server), waits);
         }
     }
 
@@ -48,12 +50,12 @@ final class WebServers implements ApplicationListener<ApplicationEvent> {
 
     /** A class for each server, since an application has only one of them. */
     private static final class OfTomcat {
-        static void follow(Object server) {
+        static void follow(Object server, boolean waits) {
             for (var connector : ((Tomcat) server).getService().findConnectors()) {
                 for (var host : connector.findSslHostConfigs()) {
                     for (var certificate : host.getCertificates()) {
                         if (keyStore(certificate) instanceof TokenBundle.Store store) {
-                            SslBundle bundle = store.bundle();
+                            SslBundle bundle = store.bundle(waits);
                             SslManagerBundle managers = bundle.getManagers();
                             certificate.setSslContext(SSLUtil.createSSLContext(
                                     managers.createSslContext(bundle.getProtocol()),
@@ -76,11 +78,11 @@ final class WebServers implements ApplicationListener<ApplicationEvent> {
     }
 
     private static final class OfJetty {
-        static void follow(Object server) {
+        static void follow(Object server, boolean waits) {
             for (var connector : ((Server) server).getConnectors()) {
                 SslConnectionFactory ssl = connector.getConnectionFactory(SslConnectionFactory.class);
                 if (ssl != null && ssl.getSslContextFactory().getKeyStore() instanceof TokenBundle.Store store) {
-                    reload(ssl.getSslContextFactory(), store.bundle());
+                    reload(ssl.getSslContextFactory(), store.bundle(waits));
                 }
             }
         }

@@ -56,10 +56,13 @@ class PropertiesTest {
     }
 
     @Test
-    void a_placeholder_without_a_value_is_not_tried_as_the_pin() {
-        FerroHsmProperties properties = properties(Map.of("ferrohsm.pin", "${NO_SUCH_PIN}"));
-        Exception refusal = assertThrows(IllegalArgumentException.class, () -> new RegisteredProvider(properties));
-        assertTrue(refusal.toString().contains("has no value"));
+    void a_property_overrides_the_setting_of_its_name() {
+        FerroHsmProperties properties = properties(Map.of(
+                "ferrohsm.token", "shop",
+                "ferrohsm.pin", PIN,
+                "ferrohsm.settings.token", "other",
+                "ferrohsm.settings.pin", "env:OTHER"));
+        assertEquals("\ntoken:shop\n", ProviderArgument.of(properties));
     }
 
     @Test

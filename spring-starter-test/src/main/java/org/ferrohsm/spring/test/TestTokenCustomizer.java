@@ -9,10 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.ferrohsm.spring.FerroHsmAutoConfiguration;
 import org.ferrohsm.spring.FerroHsmProperties;
 import org.ferrohsm.test.TestToken;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.SingletonBeanRegistry;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.autoconfigure.ssl.SslBundleRegistrar;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslStoreBundle;
@@ -28,6 +31,9 @@ import org.springframework.test.context.TestExecutionListener;
 
 /** Puts the token of {@link WithTestToken} into a context. Tests whose customizers are equal can share a cached context. */
 record TestTokenCustomizer(String profile, Set<String> keys) implements ContextCustomizer {
+    private static final String STARTER = "ferroHsmInSlice";
+    private static final String KEY_STORE = "ferroHsmKeyStore";
+
     private static @Nullable TestTokenCustomizer of(Class<?> test) {
         WithTestToken wanted = TestContextAnnotationUtils.findMergedAnnotation(test, WithTestToken.class);
         return wanted == null ? null : new TestTokenCustomizer(wanted.profile(), Set.copyOf(List.of(wanted.keys())));
@@ -56,6 +62,23 @@ record TestTokenCustomizer(String profile, Set<String> keys) implements ContextC
         beans.registerSingleton("ferroHsmProvider", token.provider());
         SslBundleRegistrar registrar = registry -> registry.registerBundle(WithTestToken.TRUST_BUNDLE, trust);
         beans.registerSingleton("testTokenTrust", registrar);
+        context.addBeanFactoryPostProcessor(factory -> completeSlice((BeanDefinitionRegistry) factory));
+    }
+
+    /** A slice such as {@code @WebMvcTest} leaves the starter out. This adds its beans for the key store and the SSL bundles. */
+    private static void completeSlice(BeanDefinitionRegistry beans) {
+        if (beans.containsBeanDefinition(KEY_STORE)) {
+            return;
+        }
+        beans.registerBeanDefinition(STARTER, new RootBeanDefinition(FerroHsmAutoConfiguration.class));
+        for (String name : List.of(KEY_STORE, "ferroHsmSslBundles")) {
+            RootBeanDefinition bean = new RootBeanDefinition();
+            bean.setFactoryBeanName(STARTER);
+            bean.setFactoryMethodName(name);
+            bean.setAutowireMode(RootBeanDefinition.AUTOWIRE_CONSTRUCTOR);
+            bean.setFallback(true);
+            beans.registerBeanDefinition(name, bean);
+        }
     }
 
     /** Returns what trusts the certificates. */

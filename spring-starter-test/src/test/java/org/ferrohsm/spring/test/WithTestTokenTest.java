@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.security.Security;
 import java.security.cert.Certificate;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -93,8 +94,18 @@ class WithTestTokenTest {
 
             FutureTask<Certificate> waiting = new FutureTask<>(this::served);
             new Thread(waiting).start();
+            while (!waiting.isDone() && !aHandshakeWaits()) {
+                Thread.onSpinWait();
+            }
             assertEquals(token.certify("api"), waiting.get(1, TimeUnit.MINUTES));
             assertEquals(Status.UP, health().getStatus());
+        }
+
+        private static boolean aHandshakeWaits() {
+            return Thread.getAllStackTraces().values().stream()
+                    .anyMatch(stack -> stack.length > 0
+                            && stack[0].getMethodName().startsWith("sleep")
+                            && Arrays.toString(stack).contains("CertifiedKey"));
         }
 
         @Test
