@@ -98,6 +98,16 @@ public final class ClientLogins {
      */
     public <T> T asPerson(Application service, Viewer person, String added, Function<ClientCall, T> work) {
         person.require(Right.SUSPEND);
+        return withAdded(service, person, added, work);
+    }
+
+    /** Like {@link #asPerson}, for a person who may monitor. Only for the verdict on protected keys, which a client with that right gets too. */
+    public <T> T asMonitor(Application service, Viewer person, String added, Function<ClientCall, T> work) {
+        person.require(Right.MONITOR);
+        return withAdded(service, person, added, work);
+    }
+
+    private <T> T withAdded(Application service, Viewer person, String added, Function<ClientCall, T> work) {
         if (!added.startsWith("fhsc_" + person.slot() + "_" + SignInFile.CLIENT + "_")) {
             throw lacksCredential("has no credential for sign-ins");
         }

@@ -12,14 +12,14 @@ import org.ferrohsm.core.admin.SignInFile;
 import org.ferrohsm.rest.http.Causes;
 import org.ferrohsm.rest.watch.Log;
 
-/** The credentials that the service keeps for people who can suspend keys. The daemon decides whether a person can. */
+/** The credentials with which the service reads keys for people. The daemon decides what a person may learn and do. */
 public record SignInCredentials(Path folder, Log log) {
     private static final Pattern SIGN_IN = Pattern.compile("fhsp_([0-9]{1,9})_[a-z0-9._-]+");
 
-    /** A sign-in with its token's credential added, if the call is about keys. Anything else stays as it is. */
+    /** A sign-in with its token's credential added, if the call reads keys, as the status does for its verdict. Anything else stays as it is. */
     String complete(String secret, String path) {
         Matcher parts = SIGN_IN.matcher(secret);
-        if (!path.startsWith("/api/v1/keys") || !parts.matches()) {
+        if (!(path.startsWith("/api/v1/keys") || path.equals("/api/v1/system")) || !parts.matches()) {
             return secret;
         }
         Path file = folder.resolve(SignInFile.name(Long.parseLong(parts.group(1))));

@@ -1824,7 +1824,7 @@ components:
       properties:
         version: {type: string}
         seals: {type: array, items: {$ref: '#/components/schemas/Seal'}}
-        lastBackup: {type: string, format: date-time}
+        lastBackup: {type: string, format: date-time, description: "The newest state that a backup file or a place of backup.to has."}
         certificateExpires: {type: string, format: date-time, description: "The earliest end in the TLS chain."}
         findings: {type: array, items: {$ref: '#/components/schemas/Finding'}}
         protection: {$ref: '#/components/schemas/Protection'}

@@ -9,14 +9,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -202,6 +205,26 @@ class OverviewTest extends OverviewSite {
         site.pass(Duration.ofDays(33));
         assertTrue(findings(monitor).get(0).startsWith("the last API token of a client has expired"));
         assertTrue(findings(monitor).contains("the last backup is 40 days old"));
+    }
+
+    @Test
+    void the_last_backup_is_the_newest_state_in_a_place_and_not_its_whole_copy() throws IOException {
+        Path home = Files.createDirectory(folder.resolve("saved"));
+        Map<String, String> settings = Map.of(
+                "store",
+                "sqlite:" + home.resolve("store.db"),
+                "backup.to",
+                home.resolve("place").toString());
+        try (Site saved = new Site(home, settings)) {
+            Web operator = saved.client("operator", "*", Right.values());
+            operator.create("first", "aes:256");
+            saved.pass(Duration.ofHours(1));
+            Instant made = saved.clock.instant().truncatedTo(ChronoUnit.SECONDS);
+            operator.create("second", "aes:256");
+
+            assertTrue(saved.runtime.store().read(BackupHistory::newest).orElseThrow() < made.toEpochMilli());
+            assertFalse(Instant.parse(operator.get("system").text("lastBackup")).isBefore(made));
+        }
     }
 
     @Test

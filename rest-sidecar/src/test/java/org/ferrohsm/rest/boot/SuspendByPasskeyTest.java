@@ -3,6 +3,7 @@
 package org.ferrohsm.rest.boot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class SuspendByPasskeyTest extends OverviewSite {
     private static final String ADA = "\"people\": {\"ada\": {\"groups\": [\"board\"], \"allow\": [\"%s\"]}}";
+    private static final String UNREAD = "can be read without a login";
 
     private String signIn;
     private Web ada;
@@ -65,6 +67,29 @@ class SuspendByPasskeyTest extends OverviewSite {
                                 .get("items"),
                         "actor"));
         all.post("keys/release/state", "{'action':'resume'}").expect(202);
+    }
+
+    @Test
+    void the_status_reads_the_keys_for_a_person_who_may_monitor_whatever_others_have_read() throws IOException {
+        assertFalse(verdict(ida).contains(UNREAD), verdict(ida));
+        assertFalse(keysInVerdict(ida).contains("release"), keysInVerdict(ida));
+
+        allow("suspend\", \"monitor");
+        all.create("orders", "aes:256");
+        assertFalse(verdict(ada).contains(UNREAD), verdict(ada));
+        assertEquals("release", keysInVerdict(ada));
+
+        Files.delete(file());
+        all.create("invoices", "aes:256");
+        assertTrue(verdict(ada).contains(UNREAD), verdict(ada));
+    }
+
+    private static String verdict(Web person) {
+        return person.get("system").expect(200).json().get("protection").toString();
+    }
+
+    private static String keysInVerdict(Web person) {
+        return person.get("system").text("protection/verdicts/0/keys");
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.ferrohsm.core.access.ApprovalViews;
 import org.ferrohsm.core.access.Viewer;
 import org.ferrohsm.core.admin.CallTerms;
@@ -115,8 +116,12 @@ record LocalOverview(LocalAdministration hsm) implements OverviewOperations {
                         .filter(each -> each.isProblem() && !each.isOwnVerdict())
                         .map(each -> new Finding(each.isUrgent(), each.text(), each.command()))
                         .toList();
-        Optional<Long> backup =
-                hsm.asViewer(credential, caller -> caller.store().read(BackupHistory::newest));
+        Optional<Long> whole = hsm.asViewer(credential, caller -> caller.store().read(BackupHistory::newest));
+        Optional<Long> backup = Stream.concat(
+                        whole.stream(),
+                        hsm.runtime().continuousBackups().places().stream()
+                                .flatMap(place -> place.savedMillis().stream()))
+                .max(Long::compare);
         return new SystemView(hsm.runtime().seals().status().seals(), backup, findings);
     }
 

@@ -4,6 +4,7 @@ package org.ferrohsm.core.admin.local;
 
 import java.util.Optional;
 import org.ferrohsm.core.access.ClientCall;
+import org.ferrohsm.core.access.SignIns;
 import org.ferrohsm.core.access.Viewer;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.ProtectionOperations;
@@ -45,25 +46,22 @@ record LocalProtection(LocalAdministration hsm) implements ProtectionOperations 
 
     @Override
     public Report monitor(String credential) {
-        Optional<Report> direct = hsm.asViewer(credential, viewer -> {
+        return hsm.asViewer(credential, viewer -> {
             viewer.require(Right.MONITOR);
-            // The service's own credential opens the keys for a person who can suspend them.
-            return !(viewer instanceof ClientCall) && viewer.has(Right.SUSPEND)
-                    ? Optional.empty()
-                    : Optional.of(report(viewer));
+            return viewer instanceof ClientCall ? report(viewer) : withKeys(viewer, SignIns.addedTo(credential));
         });
-        return direct.orElseGet(() -> withKeys(credential));
     }
 
-    private Report withKeys(String credential) {
+    /** A sign-in opens no key, so the service adds a credential of its own. */
+    private Report withKeys(Viewer person, String added) {
         try {
-            return hsm.asKeyViewer(credential, this::report);
+            return hsm.services().logins().asMonitor(hsm.application(), person, added, this::report);
         } catch (HsmException e) {
             if (e.fault() != Fault.ACTION_PROHIBITED) {
                 throw e;
             }
-            // The service lacks that credential, which the Status page reports.
-            return hsm.asViewer(credential, this::report);
+            // The service lacks that credential, so the verdict says that the keys were not checked.
+            return report(person);
         }
     }
 
