@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -44,6 +45,25 @@ class RequestWordingTest extends LineTest {
                 run(ExitCode.OK, "approval list --json").out(),
                 "key file " + next + ", in place of olga's key file " + olga + ", which no longer counts");
         assertContains(run(ExitCode.OK, "approver list").out(), olga);
+    }
+
+    @Test
+    void the_review_of_a_restore_names_who_restored_and_what_is_unknown_and_never_expires() {
+        run(ExitCode.OK, "backup create %all.backup");
+        String store = " --store sqlite:" + folder.resolve("restored.db");
+        run(ExitCode.OK, "backup restore %all.backup" + store);
+
+        String list = run(ExitCode.OK, "approval list" + store).out();
+        assertContains(list, "never");
+        String id = run(ExitCode.OK, "approval list --json" + store)
+                .json()
+                .at("/0/id")
+                .asText();
+        String shown = run(ExitCode.OK, "approval show " + id + store).out();
+        assertTrue(shown.startsWith("Review the restore to the state of "), shown);
+        assertContains(shown, "Restored by " + System.getProperty("user.name") + ",");
+        assertContains(shown, "Unknown No continuous backup was read");
+        assertFalse((list + shown).contains("uid:") || shown.contains("days"), list + shown);
     }
 
     @Test

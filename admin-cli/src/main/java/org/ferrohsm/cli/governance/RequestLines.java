@@ -9,10 +9,12 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.core.admin.ClientKeyOperations.ListedFile;
 import org.ferrohsm.core.admin.ClientKeyOperations.RequestedFiles;
@@ -24,6 +26,8 @@ import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.RequestWording;
+import org.ferrohsm.core.governance.approval.RestoreReview;
+import org.ferrohsm.core.governance.approval.RestoreReview.Fact;
 import org.ferrohsm.core.governance.approval.Subject;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 
@@ -62,6 +66,7 @@ final class RequestLines {
         RequestLines view = new RequestLines(shown, now);
         view.addOrigin();
         shown.file().files().ifPresent(list -> view.addFiles(list, verbose));
+        RestoreReview.of(view.request).ifPresent(view::addFacts);
         view.addContent(difference, comparison);
         view.addProgress();
         if (verbose) {
@@ -71,14 +76,17 @@ final class RequestLines {
     }
 
     static String askedBy(ShownRequest shown) {
-        return shown.request().subject().requester().describe(shown.user());
+        return RequestWording.askedBy(shown.request(), shown.user());
     }
 
     private void addOrigin() {
         List<String> headline = PlainText.folded(PlainText.line(RequestWording.headline(request)), COLUMNS - 2);
         lines.add(headline.get(0));
         headline.stream().skip(1).forEach(line -> lines.add("  " + line));
-        add("Asked by", askedBy(shown) + ", " + ago(request.opened()));
+        Optional<RestoreReview> restore = RestoreReview.of(request);
+        add(
+                restore.isPresent() ? "Restored" : "Asked by",
+                (restore.isPresent() ? "by " : "") + askedBy(shown) + ", " + ago(request.opened()));
         RequestWording.origin(request).ifPresent(job -> {
             add("From", job.line() + " (checked by the service)");
             // A link that is folded cannot be opened.
@@ -119,9 +127,17 @@ final class RequestLines {
         }
     }
 
-    private void addContent(List<String> difference, Optional<String> comparison) {
-        String title = "Changes";
-        for (String item : difference) {
+    private void addFacts(RestoreReview review) {
+        review.facts().stream()
+                .filter(fact -> !fact.title().equals(RestoreReview.BY))
+                .collect(Collectors.groupingBy(
+                        Fact::title, LinkedHashMap::new, Collectors.mapping(Fact::text, Collectors.toList())))
+                .forEach(this::addItems);
+    }
+
+    private void addItems(String heading, List<String> items) {
+        String title = heading;
+        for (String item : items) {
             // What continues an item is indented further, so that it cannot pass for another item.
             String indent = "";
             for (String line : PlainText.folded(PlainText.line(item), COLUMNS - TITLE - 4)) {
@@ -130,6 +146,10 @@ final class RequestLines {
                 indent = "    ";
             }
         }
+    }
+
+    private void addContent(List<String> difference, Optional<String> comparison) {
+        addItems("Changes", difference);
         byte[] data = request.subject().data();
         if (data == null) {
             comparison.ifPresent(verdict -> add("Data", "any; it " + verdict));
@@ -169,9 +189,12 @@ final class RequestLines {
             case PENDING ->
                 add(
                         "Time",
-                        "decide within " + length(request.decideBy() - millis) + ", then usable for "
-                                + length(request.useWithin()));
-            case APPROVED -> add("State", approved(record.orElseThrow(), millis));
+                        request.isReview()
+                                ? "it waits until it is decided"
+                                : "decide within " + length(request.decideBy() - millis) + ", then usable for "
+                                        + length(request.useWithin()));
+            case APPROVED ->
+                add("State", record.orElseThrow().isReviewed() ? "reviewed" : approved(record.orElseThrow(), millis));
             case CONSUMED -> add("State", "approved and carried out");
             case DENIED, REVOKED -> add("State", RequestText.name(state) + " " + reason);
             case EXPIRED -> add("State", "expired" + (reason.isEmpty() ? "" : ": " + reason));

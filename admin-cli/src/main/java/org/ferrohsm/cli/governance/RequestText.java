@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.ferrohsm.audit.record.Actor;
 import org.ferrohsm.core.admin.JobOrigin;
 import org.ferrohsm.core.admin.KeyFingerprint;
@@ -20,6 +21,7 @@ import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.RequestWording;
+import org.ferrohsm.core.governance.approval.RestoreReview;
 import org.ferrohsm.core.governance.approval.Subject;
 
 /** The fields of a request, for lists and for JSON. */
@@ -110,6 +112,12 @@ final class RequestText {
         fields.put("requester", subject.requester().text());
         user.ifPresent(name -> fields.put("requesterName", name));
         fields.put("what", RequestWording.action(request));
+        RestoreReview.of(request)
+                .ifPresent(review -> fields.put(
+                        "facts",
+                        review.facts().stream()
+                                .map(fact -> new TreeMap<>(Map.of("title", fact.title(), "text", fact.text())))
+                                .toList()));
         if (subject.object() != null) {
             fields.put("key", subject.object() + " version " + subject.objectVersion());
         }

@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.core.backup.Progress;
 import org.ferrohsm.core.backup.place.Place;
@@ -63,7 +62,7 @@ public final class StoreRestore {
             lines.add("This is a trial copy. It sends nothing to webhooks, anchors or backup.to, so never put it"
                     + " into service. It has the real keys: delete it when you are done.");
         } else {
-            tellOfOthers(restored, place, seals, scratch);
+            tellOfOthers(restored, place);
             tellOfLater(restored, place);
         }
         place.ifPresent(from -> ArchiveText.addFound(from, lines, fields));
@@ -88,7 +87,7 @@ public final class StoreRestore {
             fields.putAll(BackupText.fields(result));
             return result.restored();
         }
-        HsmRestore.Restored restored = restore.restore(PlaceOptions.path(source), seals, progress);
+        HsmRestore.Restored restored = restore.restore(PlaceOptions.path(source), seals, scratch, progress);
         lines.add("Restored " + BackupText.contents(restored.manifest()) + " to " + config.store()
                 + ", as they were at " + BackupText.origin(restored.manifest()) + ".");
         fields.putAll(BackupText.fields(restored.manifest()));
@@ -108,23 +107,14 @@ public final class StoreRestore {
                 + ", and a new one has begun: move its verification key " + restored.newKey() + " to the auditor.");
     }
 
-    private void tellOfOthers(HsmRestore.Restored restored, Optional<Place> place, SealKeySource seals, Path scratch) {
-        AuditRecord backup = restored.manifest().record();
-        // A backup cannot contain its own record, which is no loss.
-        long last = backup.seq() == restored.firstLost() ? backup.seq() : restored.firstLost() - 1;
-        List<LaterRecords> others = LaterRecords.ask(
-                config,
-                backup.log(),
-                restored.firstLost(),
-                place.map(Place::name).orElse(""),
-                seals,
-                scratch);
+    private void tellOfOthers(HsmRestore.Restored restored, Optional<Place> place) {
+        List<LaterRecords> others = restored.others();
         if (place.isPresent() && others.stream().noneMatch(LaterRecords::isAnchor)) {
             lines.add("No anchor is configured, so nothing shows whether the place has lost its last files.");
         }
         Map<String, Object> inPlaces = new LinkedHashMap<>();
         for (LaterRecords other : others) {
-            lines.add(sentence(other, last));
+            lines.add(sentence(other, restored.lastKept()));
             other.changes().ifPresent(later -> {
                 lines.addAll(later.lines());
                 inPlaces.put(other.name(), BackupText.fields(later));

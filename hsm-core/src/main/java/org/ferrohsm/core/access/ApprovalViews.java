@@ -69,7 +69,7 @@ public record ApprovalViews(RequestViews requests, GovernanceService governance,
     }
 
     private Queue queueOf(RequestRecord record, Viewer caller, People people) {
-        if (record.isOverdue(clock.millis())) {
+        if (record.isOverdue(clock.millis()) || record.isReviewed()) {
             return Queue.PAST;
         }
         return RequestViews.awaits(caller, record, people) ? Queue.MINE : Queue.OTHERS;
@@ -82,8 +82,8 @@ public record ApprovalViews(RequestViews requests, GovernanceService governance,
     }
 
     /**
-     * The log only learns that a request has expired when the next one is opened, so the {@code overdue} ones come first. Their
-     * cursors count down from the highest number, and those of the log are its records' numbers.
+     * The log only learns that a request has expired when the next one is opened, so the {@code overdue} ones come first,
+     * with the finished reviews. Their cursors count down from the highest number, and those of the log are its records' numbers.
      */
     private Slice past(Viewer caller, List<RequestRecord> overdue, String search, Optional<Long> cursor, int limit) {
         long before = Math.min(cursor.orElse(HIGHEST_CURSOR), HIGHEST_CURSOR);

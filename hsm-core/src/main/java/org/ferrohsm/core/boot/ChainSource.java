@@ -26,11 +26,13 @@ final class ChainSource implements NewLog.Source {
     private final ChainCopy copy;
     private final OpenChain chain;
     private final long recordsInPlace;
+    private final RestoreFacts facts;
     private @Nullable LastStates log;
     private long tokens;
     private long objects;
 
-    ChainSource(ChainCopy copy, OpenChain chain, long recordsInPlace) {
+    ChainSource(ChainCopy copy, OpenChain chain, long recordsInPlace, RestoreFacts facts) {
+        this.facts = facts;
         this.copy = copy;
         this.chain = chain;
         this.recordsInPlace = recordsInPlace;
@@ -87,9 +89,8 @@ final class ChainSource implements NewLog.Source {
     }
 
     @Override
-    public String description() {
-        return "backup " + copy.manifest().id() + " and its increments up to record "
-                + copy.last().number() + " of " + copy.last().time();
+    public RestoreFacts facts() {
+        return facts;
     }
 
     @Override

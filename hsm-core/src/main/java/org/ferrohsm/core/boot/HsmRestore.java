@@ -4,8 +4,11 @@ package org.ferrohsm.core.boot;
 
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.access.ServiceAccounts;
 import org.ferrohsm.core.backup.BackupContents;
@@ -14,6 +17,7 @@ import org.ferrohsm.core.backup.Manifest;
 import org.ferrohsm.core.backup.Progress;
 import org.ferrohsm.core.backup.RowSink;
 import org.ferrohsm.core.backup.place.Place;
+import org.ferrohsm.core.backup.restore.LastRecord;
 import org.ferrohsm.core.backup.restore.OpenChain;
 import org.ferrohsm.core.backup.restore.PlaceReader;
 import org.ferrohsm.core.backup.restore.ScratchFolder;
@@ -59,8 +63,24 @@ public final class HsmRestore {
      * @param oldLog the file of the log up to the backup
      * @param firstLost the number of the old log's first record that the backup does not have
      * @param newKey the file of the new log's verification key
+     * @param others what the anchors and the other places know of later records; nothing is asked for a trial copy
      */
-    public record Restored(Manifest manifest, Path oldLog, long firstLost, Path newKey, ServiceAccounts accounts) {}
+    public record Restored(
+            Manifest manifest,
+            Path oldLog,
+            long firstLost,
+            Path newKey,
+            ServiceAccounts accounts,
+            List<LaterRecords> others) {
+        private Restored(Manifest manifest, NewLog.Begun begun, List<LaterRecords> others) {
+            this(manifest, begun.oldLog(), begun.oldRecords(), begun.newKey(), begun.accounts(), others);
+        }
+
+        /** The number of the old log's last record that is no loss. */
+        public long lastKept() {
+            return HsmRestore.lastKept(manifest, firstLost);
+        }
+    }
 
     /** What has been restored from a place. The files of {@code chosen} are gone. */
     public record FromPlace(Restored restored, PlaceReader.Chosen chosen, BackupContents contents) {}
@@ -72,16 +92,49 @@ public final class HsmRestore {
      *     seal key is missing or another store's; ARGUMENTS_BAD if the store is not empty
      */
     public Restored restore(Path file, Progress progress) {
-        return restore(file, config.unsealer(), progress);
+        return restore(file, config.unsealer(), Path.of(System.getProperty("java.io.tmpdir")), progress);
     }
 
-    /** The same, with another way to open the backup. */
-    public Restored restore(Path file, SealKeySource seals, Progress progress) {
+    /** The same, with another way to open the backup, and a folder for what is read from the places. */
+    public Restored restore(Path file, SealKeySource seals, Path scratch, Progress progress) {
         Manifest manifest = Manifest.read(file, progress);
+        long firstLost = countRecords(file, seals);
+        List<LaterRecords> others = ask(manifest, firstLost, "", seals, scratch);
+        RestoreFacts facts = RestoreFacts.of(
+                "The backup " + manifest.id() + ".",
+                manifest.madeAt(),
+                lastKept(manifest, firstLost),
+                Optional.empty(),
+                others);
         try (BackupFile backup = BackupFile.open(file, seals)) {
-            NewLog.Begun begun = newLog().begin(backup::keys, seals, new Backup(backup, manifest));
-            return new Restored(manifest, begun.oldLog(), begun.oldRecords(), begun.newKey(), begun.accounts());
+            return new Restored(
+                    manifest, newLog().begin(backup::keys, seals, new Backup(backup, manifest, facts)), others);
         }
+    }
+
+    /** The manifest does not tell, because a log may have been pruned, and goes on while a backup is written. */
+    private static long countRecords(Path file, SealKeySource seals) {
+        try (BackupFile backup = BackupFile.open(file, seals)) {
+            backup.rows(RowSink.NONE);
+            return Stream.generate(backup.log()::next)
+                    .takeWhile(Objects::nonNull)
+                    .mapToLong(row -> row.seq() + 1)
+                    .max()
+                    .orElse(0);
+        }
+    }
+
+    /** A backup cannot contain its own record, which is no loss. */
+    private static long lastKept(Manifest manifest, long firstLost) {
+        return manifest.record().seq() == firstLost ? firstLost : firstLost - 1;
+    }
+
+    /** The others are asked before the store is opened, because the transaction that fills it also opens the reviews. */
+    private List<LaterRecords> ask(
+            Manifest manifest, long firstLost, String restored, SealKeySource seals, Path scratch) {
+        return isTrial
+                ? List.of()
+                : LaterRecords.ask(config, manifest.record().log(), firstLost, restored, seals, scratch);
     }
 
     /**
@@ -93,13 +146,21 @@ public final class HsmRestore {
     public FromPlace restore(Place place, Selection selection, SealKeySource seals, Path scratch, Progress progress) {
         try (ScratchFolder folder = new ScratchFolder(scratch)) {
             PlaceReader reader = new PlaceReader(place, seals, folder.path(), progress);
-            PlaceReader.Chosen chosen = reader.fetch(selection);
+            PlaceReader.Chosen chosen = reader.withLater(reader.fetch(selection), selection.until());
+            Manifest manifest = chosen.copy().manifest();
+            LastRecord last = chosen.copy().last();
+            List<LaterRecords> others = ask(manifest, last.number() + 1, place.name(), seals, scratch);
+            RestoreFacts facts = RestoreFacts.of(
+                    "The continuous backup " + manifest.id() + ", up to record " + last.number()
+                            + " of the old audit log.",
+                    last.time(),
+                    lastKept(manifest, last.number() + 1),
+                    chosen.later(),
+                    others);
             try (OpenChain chain = new OpenChain(chosen.copy(), seals)) {
-                ChainSource source = new ChainSource(chosen.copy(), chain, chosen.recordsInPlace());
+                ChainSource source = new ChainSource(chosen.copy(), chain, chosen.recordsInPlace(), facts);
                 NewLog.Begun begun = newLog().begin(chain::keys, seals, source);
-                Restored restored = new Restored(
-                        chosen.copy().manifest(), begun.oldLog(), begun.oldRecords(), begun.newKey(), begun.accounts());
-                return new FromPlace(restored, reader.withLater(chosen, selection.until()), source.contents());
+                return new FromPlace(new Restored(manifest, begun, others), chosen, source.contents());
             }
         }
     }
@@ -108,7 +169,7 @@ public final class HsmRestore {
         return new NewLog(config, actor, isTrial, clock, nanos);
     }
 
-    private record Backup(BackupFile file, Manifest manifest) implements NewLog.Source {
+    private record Backup(BackupFile file, Manifest manifest, RestoreFacts facts) implements NewLog.Source {
         @Override
         public LastStates copy(StoreWriter tx) {
             file.rows(RowSink.into(tx));
@@ -119,11 +180,6 @@ public final class HsmRestore {
         @Override
         public AuditEvent.Builder name(AuditEvent.Builder event) {
             return event.requestHash(digest()).detail("backup", manifest.id().toString());
-        }
-
-        @Override
-        public String description() {
-            return "backup " + manifest.id() + " of " + manifest.madeAt();
         }
 
         @Override

@@ -149,8 +149,8 @@ public final class HsmSalvage {
         }
 
         @Override
-        public String description() {
-            return "a damaged store, whose rows were taken as they were";
+        public RestoreFacts facts() {
+            return RestoreFacts.ofSalvage();
         }
 
         @Override

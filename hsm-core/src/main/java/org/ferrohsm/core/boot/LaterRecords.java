@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record LaterRecords(
         String name, boolean isAnchor, OptionalLong last, String unread, Optional<LaterChanges> changes) {
-    /** Asks the configured anchors, and the places other than {@code restored}. It never fails, because the restore is done. */
-    public static List<LaterRecords> ask(
+    /** Asks the configured anchors, and the places other than {@code restored}. It never fails, because a restore must not depend on them. */
+    static List<LaterRecords> ask(
             HsmConfig config, UUID log, long restoredRecords, String restored, SealKeySource seals, Path scratch) {
         List<LaterRecords> all = new ArrayList<>();
         for (String word : config.values().words(ConfigKey.AUDIT_ANCHORS)) {

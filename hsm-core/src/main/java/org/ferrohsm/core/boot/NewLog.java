@@ -64,7 +64,7 @@ final class NewLog {
         AuditEvent.Builder name(AuditEvent.Builder event);
 
         /** For those who review it. */
-        String description();
+        RestoreFacts facts();
 
         byte[] digest();
 
@@ -196,7 +196,13 @@ final class NewLog {
             states.of(token.id())
                     .ifPresent(state ->
                             event.detail("state-in-old-log", HexFormat.of().formatHex(state)));
-            restoration.adopt(tx, token.id(), requester, event, source.digest(), source.description());
+            restoration.adopt(
+                    tx,
+                    token.id(),
+                    requester,
+                    event,
+                    source.digest(),
+                    ended -> source.facts().review(token.id(), actor.account(), ended));
             coverage.restored(tx, token.id());
         }
         audit.append(

@@ -8,11 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.IntFunction;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
+import org.ferrohsm.core.governance.approval.RestoreReview;
 import org.ferrohsm.core.governance.approval.VoteCounter;
 import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.core.governance.ledger.Ledger;
@@ -53,7 +55,7 @@ public final class Restoration {
      *
      * @param event the record of it
      * @param backup digest of the backup
-     * @param description of the backup, for those who are asked
+     * @param facts what the reviewers read, given the number of requests that have been ended
      */
     public void adopt(
             StoreWriter tx,
@@ -61,7 +63,7 @@ public final class Restoration {
             Requester requester,
             AuditEvent.Builder event,
             byte[] backup,
-            String description) {
+            IntFunction<RestoreReview> facts) {
         GovernanceState state = ledger.restored(tx, token).orElse(null);
         if (state == null) {
             audit.append(tx, event.token(token).build());
@@ -85,7 +87,7 @@ public final class Restoration {
                     requester,
                     AuditAction.RESTORE,
                     GovernedOperation.REVIEW,
-                    "look at why the token was restored from " + description);
+                    facts.apply(open.size()).description());
             requestStore.request(
                     tx,
                     state,

@@ -9,8 +9,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -35,17 +38,26 @@ public final class LaterChanges {
     private static final Set<AuditAction> ADDITIONS =
             Set.of(AuditAction.KEY_GENERATE, AuditAction.OBJECT_CREATE, AuditAction.OBJECT_COPY);
 
-    private record Named(long number, String sentence) {}
+    /**
+     * One change. Its sentence begins with its actor, if it has one.
+     *
+     * @param token empty if it concerns the whole store
+     */
+    public record Change(
+            long number, Instant time, Optional<UUID> token, boolean isAddition, String actor, String sentence) {}
 
     private final String place;
     private final UUID log;
     private final long first;
     private final Until until;
-    private final List<Named> additions = new ArrayList<>();
-    private final List<Named> others = new ArrayList<>();
+    private final List<Change> additions = new ArrayList<>();
+    private final List<Change> others = new ArrayList<>();
 
     /** The start of each change's hash. Chains overlap, and two histories have different records with one number. */
     private final Set<Long> changes = new HashSet<>();
+
+    /** How many changes of each token, and of the whole store, were too many to be named. */
+    private final Map<Optional<UUID>, Long> unnamed = new HashMap<>();
 
     /** The records that were read, counted from {@code first}. */
     private final BitSet read = new BitSet();
@@ -110,11 +122,28 @@ public final class LaterChanges {
         boolean isAddition = lone.isUse()
                 || record.event().is(AuditAction.CERT_ISSUE)
                 || ADDITIONS.stream().anyMatch(record.event()::is);
-        List<Named> named = isAddition ? additions : others;
+        List<Change> named = isAddition ? additions : others;
+        Optional<UUID> token = Optional.ofNullable(record.event().token());
         if (named.size() < (isAddition ? MOST_ADDITIONS : MOST_OTHERS)) {
-            named.add(new Named(
-                    record.seq(), "record " + record.seq() + " of " + time + ": " + Printable.line(lone.sentence())));
+            named.add(new Change(record.seq(), time, token, isAddition, lone.actor(), Printable.line(lone.sentence())));
+        } else {
+            unnamed.merge(token, 1L, Long::sum);
         }
+    }
+
+    /** The first changes of one token and of the whole store. */
+    public List<Change> of(UUID token) {
+        return named().filter(change -> change.token.map(token::equals).orElse(true))
+                .toList();
+    }
+
+    /** How many changes {@link #of} leaves out. */
+    public long unnamed(UUID token) {
+        return unnamed.getOrDefault(Optional.of(token), 0L) + unnamed.getOrDefault(Optional.empty(), 0L);
+    }
+
+    private Stream<Change> named() {
+        return Stream.concat(additions.stream(), others.stream()).sorted(Comparator.comparingLong(Change::number));
     }
 
     /** The last record of the log that the place claims to have; -1 if it has none. */
@@ -129,7 +158,12 @@ public final class LaterChanges {
 
     /** Whether all later records were read, and none is a change. */
     public boolean isEmpty() {
-        return changes.isEmpty() && unread.isEmpty() && !hasGap();
+        return changes.isEmpty() && isComplete();
+    }
+
+    /** Whether all later records that the place claims to have were read. */
+    public boolean isComplete() {
+        return unread.isEmpty() && !hasGap();
     }
 
     private boolean hasGap() {
@@ -138,9 +172,7 @@ public final class LaterChanges {
 
     /** The first changes, in the log's order. */
     public List<String> sentences() {
-        return Stream.concat(additions.stream(), others.stream())
-                .sorted(Comparator.comparingLong(Named::number))
-                .map(Named::sentence)
+        return named().map(change -> "record " + change.number + " of " + change.time + ": " + change.sentence)
                 .toList();
     }
 
@@ -165,7 +197,7 @@ public final class LaterChanges {
                     + ". A restore ends with a whole file, and no usable one ends nearer to the limit. Its chain may"
                     + " have been deleted.");
         }
-        if (hasGap() || !unread.isEmpty()) {
+        if (!isComplete()) {
             lines.add("Later changes may be unlisted: "
                     + (unread.isEmpty() ? "no chain has record " + (first + read.nextClearBit(0)) : unread) + ".");
         }

@@ -165,7 +165,7 @@ public final class PlaceReader {
         }
     }
 
-    /** Adds what any chain of the log has after the chosen copy. It never fails, because the restore is done. */
+    /** Adds what any chain of the log has after the chosen copy. It never fails, because a restore must not depend on that. */
     public Chosen withLater(Chosen chosen, Until until) {
         ChainCopy copy = chosen.copy();
         UUID log = copy.manifest().record().log();

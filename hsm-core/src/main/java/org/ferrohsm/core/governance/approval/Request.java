@@ -11,6 +11,7 @@ import org.ferrohsm.audit.cbor.CborWriter;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.record.Actor;
 import org.ferrohsm.core.governance.ledger.GovernanceTime;
+import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.Quorum;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +67,11 @@ public record Request(
     /** Whether it opens a key for a time and not for one operation. */
     public boolean isActivation() {
         return subject.data() == null;
+    }
+
+    /** Whether it asks to look at something that has been done. It allows nothing, and never expires. */
+    public boolean isReview() {
+        return subject.operation() == GovernedOperation.REVIEW;
     }
 
     /** What approvers sign. */

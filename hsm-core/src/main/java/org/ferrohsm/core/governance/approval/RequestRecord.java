@@ -13,7 +13,6 @@ import org.ferrohsm.audit.cbor.CborWriter;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.ledger.GovernanceTime;
-import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,10 +45,13 @@ public record RequestRecord(
 
     /** Whether its time is over. A review waits for its approvers, so that no step of the clock gets rid of one. */
     public boolean isOverdue(long now) {
-        return (state == RequestState.PENDING
-                        && now >= request.decideBy()
-                        && request.subject().operation() != GovernedOperation.REVIEW)
+        return (state == RequestState.PENDING && now >= request.decideBy() && !request.isReview())
                 || (state == RequestState.APPROVED && usableUntil != null && now >= usableUntil);
+    }
+
+    /** Whether it is a review that has its votes. Nothing uses such an approval, so that is its end. */
+    public boolean isReviewed() {
+        return state == RequestState.APPROVED && request.isReview();
     }
 
     /** Whether the delay of its emergency rule had passed when it was approved. */

@@ -40,6 +40,10 @@ public final class RequestWording {
 
     /** The headline as a part of a sentence. */
     public static String action(Request request) {
+        Optional<String> ofRestore = RestoreReview.of(request).map(RestoreReview::action);
+        if (ofRestore.filter(text -> !text.isEmpty()).isPresent()) {
+            return ofRestore.get();
+        }
         if (request.description() != null && !request.description().isEmpty()) {
             String action = JobOrigin.actionIn(KeyFingerprint.without(request.description()));
             // The key's hash is for the comparison of a file, and tells people nothing.
@@ -62,7 +66,14 @@ public final class RequestWording {
 
     /** For example {@code ci (owner dev)}, {@code alice (uid:1000)} or {@code uid:1000}. */
     public static String askedBy(Request request) {
-        return request.subject().requester().describe();
+        return askedBy(request, Optional.empty());
+    }
+
+    /** The same, with the name that the requester's account has on this machine. */
+    public static String askedBy(Request request, Optional<String> userName) {
+        return RestoreReview.of(request)
+                .flatMap(RestoreReview::by)
+                .orElseGet(() -> request.subject().requester().describe(userName));
     }
 
     /** For example {@code two of "release" and one of "officers"}. */
