@@ -1,9 +1,10 @@
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
-"""The people of `ferrohsm setup` sign in with passkeys, check what a CI job asks for, and stop its key.
+"""The people of `ferrohsm setup` sign in with passkeys, check what a CI job asks for, stop its key, and review a restore.
 
 Screenshots go to target/service/pages, where approval.png is the manual's picture.
 """
+import datetime
 import hashlib
 import json
 import re
@@ -14,7 +15,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from playwright.sync_api import expect, sync_playwright
 
 from browser import PICTURES, Browser, enter, press
-from machine import NEEDS_APPROVAL, SO, Machine, b64
+from machine import NEEDS_APPROVAL, SO, Machine, b64, until
 
 ISSUER_KEY = ec.generate_private_key(ec.SECP256R1())
 PAGES = ["Approvals", "Keys", "Policy", "People", "Audit", "Status"]
@@ -60,10 +61,15 @@ def set_up():
     public = jwt.algorithms.ECAlgorithm.to_jwk(ISSUER_KEY.public_key(), as_dict=True)
     machine.write("jwks.json", json.dumps({"keys": [public | {"kid": "k"}]}))
     apply = f"ferrohsm apply ferrohsm.json {SO}"
-    request = re.search(r"[0-9a-f-]{36}", machine.sh(f"{apply} --json || test $? = {NEEDS_APPROVAL}"))[0]
+    approve_as_administrators(machine.sh(f"{apply} --json || test $? = {NEEDS_APPROVAL}"))
+    machine.sh(apply)
+
+
+def approve_as_administrators(text):
+    """Votes on the request whose id is in the text."""
+    request = re.search(r"[0-9a-f-]{36}", text)[0]
     for name in "ann", "olga":
         machine.sh(f"ferrohsm approval approve {request} --key {name}.key --passphrase env:PASSPHRASE --yes")
-    machine.sh(apply)
 
 
 def job(run, attempt=1, ref="refs/tags/v1.4.2"):
@@ -170,6 +176,10 @@ def approve_a_set():
     expect(bob.locator(".files li").first).to_contain_text(re.compile("app-1.4.2.pom.*Differs"))
     expect(approve_button(bob)).to_be_disabled()
     photograph(bob, "roles-set-differs")
+    bob.reload()
+    see(bob, "What you compared earlier does not match")
+    expect(approve_button(bob)).to_be_disabled()
+    photograph(bob, "roles-set-reloaded")
     machine.write("README", "An artifact that mentions checksums:\n" + checksums(files))
     bob.get_by_label("Choose files").set_input_files(machine.home / "README")
     see(bob, "3 of 3 files do not match")
@@ -177,12 +187,22 @@ def approve_a_set():
         (machine.home / encoding).write_text(checksums(files), encoding)
         bob.get_by_label("Choose files").set_input_files(machine.home / encoding)
         see(bob, re.compile(f"All 3 files match the checksums in.*{encoding}"))
-    bob.get_by_label("Comment").fill(" Same as my own build ")
+    other_tab = bob.context.new_page()
+    other_tab.goto(waiting["page"])
+    other_tab.get_by_label("Choose files").set_input_files(machine.home / "README")
+    see(other_tab, "3 of 3 files do not match")
+    other_tab.close()
+    press(bob, "Approve with passkey")
+    see(bob, "did not match, so nothing was signed")
+    bob.get_by_label("Choose files").set_input_files(machine.home / "utf-16")
+    see(bob, re.compile("All 3 files match the checksums in.*utf-16"))
+    bob.get_by_label("Comment").press("End")
+    bob.keyboard.type(" Same as my own build ")
     press(bob, "Approve with passkey")
     see(bob, "Your vote has been recorded")
 
     ann.goto(waiting["page"])
-    see(ann, "Same as my own build")
+    see(ann, "I compared by checksum: it matches. Same as my own build")
     see(ann, "A detached OpenPGP signature")
     drop(ann, folder_of("dist", files))
     see(ann, "All 3 files match what you dropped")
@@ -244,9 +264,43 @@ def read_the_log():
     see(ida, "logged in")
 
 
-with Machine() as machine, sync_playwright() as playwright:
-    expect.set_options(timeout=120_000)
+def review_a_restore(moment):
+    """The store goes back to before the suspension and the removal of a person. The new daemon has read no key yet."""
+    remove = f"ferrohsm approver remove ida --person {SO}"
+    approve_as_administrators(machine.sh(remove, NEEDS_APPROVAL))
+    machine.sh(remove)
+    assert not browser.errors, browser.errors
+    for page in bob, ida:
+        page.context.close()
+    ann.goto("about:blank")
+    daemon.terminate()
+    daemon.wait()
+    machine.sh(f"mkdir old; mv store.db* old; ferrohsm backup restore place --until {moment}")
     machine.daemon()
+    until(lambda: machine.http().get(url + "/health/ready", timeout=60).ok)
+    ann.goto(url)
+    press(ann, "Sign in with")
+    visit(ann, "requests", "Restored by")
+    press(ann, "Review the restore to the state of")
+    see(ann, re.compile("ann changed the state of release.* to suspended"))
+    see(ann, "Changes that reached no continuous backup cannot be listed")
+    photograph(ann, "roles-restore")
+    shown = machine.sh("ferrohsm approval show " + ann.url.rsplit("/", 1)[1])
+    print(shown)
+    assert re.search(r"changed the approvers.*remove.*\bida\b", " ".join(shown.split()))
+    assert not re.search(r"uid:0|Expires|3,?6[45]\d days", shown + ann.locator("main").inner_text())
+    approve_as_administrators(ann.url)
+    see(ann, "Reviewed")
+    visit(ann, "requests?queue=past", "Reviewed")
+    visit(ann, "status", "Keys under a quorum", "roles-status-restarted")
+    expect(ann.get_by_text("without a login")).to_have_count(0)
+    # The restore has ended her sign-in, and OLD_MANAGER finds no passkeys on a blank page.
+    browser.errors[:] = [error for error in browser.errors if "401" not in error and "AuthenticatorAttestationResponse" not in error]
+
+
+with Machine("backup.to = {home}/place") as machine, sync_playwright() as playwright:
+    expect.set_options(timeout=120_000)
+    daemon = machine.daemon()
     url = machine.serve("http", "--socket", machine.socket).url
     browser = Browser(playwright, url)
     see, visit, photograph = browser.see, browser.visit, browser.photograph
@@ -258,7 +312,10 @@ with Machine() as machine, sync_playwright() as playwright:
     tell_requests_apart()
     approve_a_set()
     deny_the_largest_set()
+    machine.sh("ferrohsm key generate --type aes:256 --label saved --pin env:PIN")
+    before_the_suspension = datetime.datetime.now(datetime.UTC).isoformat()
     suspend()
     read_the_log()
+    review_a_restore(before_the_suspension)
     browser.contact_sheets()
     assert not browser.errors, browser.errors

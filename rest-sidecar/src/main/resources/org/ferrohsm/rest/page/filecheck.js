@@ -7,6 +7,7 @@ import { action, fill, h, note, quoted } from './dom.js';
 import { matchChecksum, matchFile, takesDigest } from './match.js';
 
 /**
+ * @import { Comparison } from './comparison.js'
  * @import { Match } from './match.js'
  * @import { Approval } from './request.js'
  */
@@ -22,52 +23,61 @@ const agreement = (request, what, why) => ['encrypt', 'decrypt'].includes(reques
   : note('done', '✓ The data matches ', what, '.', why ? ` ${why}` : '');
 
 /**
- * The controls for the comparison. `doubt` is told true when one begins, and false once the data has matched, or the approver
- * has chosen to do without.
+ * The controls for the comparison.
  * @param {Approval} request
- * @param {(isInDoubt: boolean) => void} doubt
+ * @param {Comparison} last
  */
-export function fileCheck(request, doubt) {
+export function fileCheck(request, last) {
   const outcome = h('div');
   const file = h('input', { type: 'file' });
   const checksum = h('input', { required: true, autocomplete: 'off' });
   let latest = 0;
 
   /**
-   * @param {Promise<Match>} comparison
    * @param {unknown} what
+   * @param {boolean} isExcusable
+   * @param {string} [why]
    */
-  async function report(comparison, what) {
-    const turn = ++latest;
-    doubt(true);
-    const { matches, why } = await comparison;
-    if (turn !== latest) return;
-    doubt(!matches);
-    fill(outcome, matches
-      ? agreement(request, what, why)
-      : note('failed', '✗ The data does not match ', what, '. ', why ? `${why} ` : '', 'Approve stays off until it does: choose the right file, ask the requester, or deny.'),
-    !matches && !why && request.operation === 'sign' && !request.job && h('details.fine', h('summary', 'A program such as gpg may be the reason'),
+  const showMismatch = (what, isExcusable, why) => fill(outcome,
+    note('failed', '✗ The data does not match ', what, '. ', why ? `${why} ` : '', 'Approve stays off until it does: choose the right file, ask the requester, or deny.'),
+    isExcusable && h('details.fine', h('summary', 'A program such as gpg may be the reason'),
       h('p', 'gpg, and the signers of CMS, Authenticode and jars, sign more than the file, so their data never matches it. ',
         'If the requester confirms that they used one, you can only take their word.'),
-      h('button.small', { onclick: forget }, 'Decide without comparing')));
+      h('button.small', { onclick: excuse }, 'Decide without comparing')));
+
+  /**
+   * @param {Promise<Match>} comparison
+   * @param {unknown} what
+   * @param {'file' | 'checksums'} by
+   */
+  async function report(comparison, what, by) {
+    const turn = ++latest;
+    last.report('comparing');
+    const { matches, why } = await comparison;
+    if (turn !== latest) return;
+    const isExcusable = !why && request.operation === 'sign' && !request.job;
+    last.report(matches ? by : isExcusable ? 'excusable' : 'differs');
+    if (matches) fill(outcome, agreement(request, what, why));
+    else showMismatch(what, isExcusable, why);
   }
 
-  function forget() {
+  function excuse() {
     latest++;
-    doubt(false);
+    last.report('excused');
     file.value = '';
     fill(outcome, note('pending', 'The data has not been checked.'));
     file.focus();
   }
 
   // A second file must be compared even while the first is still being read, so this is not an `action`.
-  file.onchange = () => file.files[0] && report(matchFile(request, file.files[0]), quoted(file.files[0].name, 60))
+  file.onchange = () => file.files[0] && report(matchFile(request, file.files[0]), quoted(file.files[0].name, 60), 'file')
     .catch(error => fill(outcome, note('failed', error.message)));
   const onsubmit = action(outcome, () => {
     const hex = checksum.value.match(/\b([0-9a-f]{32}){2,4}\b/i)?.[0];
     if (!hex) throw new Error('A checksum has 64, 96 or 128 hexadecimal digits.');
-    return report(matchChecksum(request, fromHex(hex)), 'this checksum');
+    return report(matchChecksum(request, fromHex(hex)), 'this checksum', 'checksums');
   });
+  if (last.mismatch()) showMismatch('what you compared earlier', last.mismatch() === 'excusable');
   return [
     h('label', 'Drop or choose the file you expect. It is not uploaded.', file),
     // On a phone, the checksum from a build log is easier to get than the file.

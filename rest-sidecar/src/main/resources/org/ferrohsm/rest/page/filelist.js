@@ -4,10 +4,11 @@
 
 import { checksumsIn, checksumsOf, compare, dropped, fits, hashName } from './checksums.js';
 import { badge, fill, grouped, h, note, quoted, section } from './dom.js';
-import { count } from './words.js';
+import { checksumBlock, count } from './words.js';
 
 /**
  * @import { FileList, Item, Known, Result } from './checksums.js'
+ * @import { Comparison } from './comparison.js'
  * @typedef {FileList & { fingerprint?: string }} Files
  */
 
@@ -20,7 +21,7 @@ const FORMATS = { openpgp: 'A detached OpenPGP signature', 'openpgp-binary': 'A 
 /** @param {{ item: Item, result?: Result }} row */
 const fileRow = ({ item, result }) => h('li',
   h('div', quoted(item.name, Infinity), result && badge(RESULTS[result][0], RESULTS[result][1])),
-  h('div.quiet', grouped(item.checksum)));
+  checksumBlock(item.checksum));
 
 /**
  * The first few rows, with what does not match at the top.
@@ -42,6 +43,13 @@ function rows(items, results, most = FIRST_ROWS) {
 }
 
 /**
+ * Whether each file itself was compared, and not a checksum that somebody has written down.
+ * @param {Files} list
+ * @param {Known[]} known
+ */
+const isDirect = (list, known) => list.items.every(item => known.some(each => each.kind !== 'listed' && fits(each, item)));
+
+/**
  * @param {Files} list
  * @param {Known[]} known
  * @param {Result[]} results
@@ -50,8 +58,7 @@ function rows(items, results, most = FIRST_ROWS) {
 function verdict(list, known, results, source) {
   const [all, wrong] = [results.length, results.filter(result => result !== 'matches').length];
   if (wrong === 0) {
-    const isDirect = list.items.every(item => known.some(each => each.kind !== 'listed' && fits(each, item)));
-    return note('done', all === 1 ? '✓ The file matches ' : `✓ All ${count(all, 'file')} match `, !isDirect && 'the checksums in ', source, '.');
+    return note('done', all === 1 ? '✓ The file matches ' : `✓ All ${count(all, 'file')} match `, !isDirect(list, known) && 'the checksums in ', source, '.');
   }
   const length = list.items[0].checksum.length;
   const why = known.find(each => each.objection && list.items.some(item => fits(each, item)))?.objection;
@@ -98,13 +105,13 @@ function controls(report, list) {
 }
 
 /**
- * The section for a list of files. `doubt` is told true when a comparison begins, and false only once every file has matched.
- * Each comparison stands alone, so that the verdict is always about what it names.
+ * The section for a list of files. Each comparison stands alone, so that the verdict is always about what it names.
  * @param {Files} list
- * @param {(isInDoubt: boolean) => void} doubt
+ * @param {Comparison} last
  */
-export function fileList(list, doubt) {
-  const outcome = h('div');
+export function fileList(list, last) {
+  const outcome = h('div', last.mismatch() && note('failed', '✗ What you compared earlier does not match. ',
+    'Approve stays off until a comparison matches every file: compare again, ask the requester, or deny.'));
   const table = h('div', rows(list.items, []));
   const format = FORMATS[list.format ?? ''];
   let latest = 0;
@@ -115,14 +122,15 @@ export function fileList(list, doubt) {
    */
   async function report(comparison, source) {
     const turn = ++latest;
-    doubt(true);
+    last.report('comparing');
     fill(outcome, note('pending', 'Comparing…'));
     fill(table, rows(list.items, []));
     const known = await comparison.catch((/** @type {Error} */ error) => error);
     if (turn !== latest) return;
     if (known instanceof Error) return fill(outcome, note('failed', known.message));
     const results = compare(list, known);
-    doubt(results.some(result => result !== 'matches'));
+    const match = !isDirect(list, known) ? 'checksums' : results.length === 1 ? 'file' : 'files';
+    last.report(results.every(result => result === 'matches') ? match : 'differs');
     fill(outcome, verdict(list, known, results, source));
     fill(table, rows(list.items, results));
   }

@@ -3,6 +3,7 @@
 // One request, and the decision on it.
 
 import { api } from './api.js';
+import { comparisonOf } from './comparison.js';
 import { action, badge, clock, command, copyButton, download, facts, fill, grouped, h, heading, icon, live, note, quoted, section, tags, time } from './dom.js';
 import { fileCheck } from './filecheck.js';
 import { fileList } from './filelist.js';
@@ -12,6 +13,7 @@ import { isPerson } from './session.js';
 import { backLink, capital, count, difference, said, sentence } from './words.js';
 
 /**
+ * @import { Comparison } from './comparison.js'
  * @import { Files } from './filelist.js'
  * @import { Job } from './job.js'
  * @import { DifferenceLine, Me } from './words.js'
@@ -24,7 +26,7 @@ import { backLink, capital, count, difference, said, sentence } from './words.js
  *   votes: { approver: string, verdict: Verdict, time: string, comment?: string }[],
  *   allowsPasskeys: boolean, passkeys: { person: string, origin: string, id: string }[],
  * }} Approval
- * @typedef {{ me: Me, outcome: HTMLElement, approve: HTMLButtonElement, comment: HTMLInputElement, submit: (seen: Approval, send: () => Promise<unknown>, done: string) => Promise<void> }} Desk
+ * @typedef {{ me: Me, outcome: HTMLElement, approve: HTMLButtonElement, comment: HTMLInputElement, comparison: Comparison, submit: (seen: Approval, send: () => Promise<unknown>, done: string) => Promise<void> }} Desk
  */
 
 const STATES = {
@@ -37,13 +39,30 @@ const STATES = {
   superseded: ['quiet', 'Closed'],
 };
 const VERDICTS = { approve: ['done', 'approved'], deny: ['failed', 'denied'], revoke: ['failed', 'revoked the approval'] };
+/** @type {Record<string, string>} */
+const RESTORE_TITLES = { Source: 'What was restored', Undone: 'What it has undone', Ended: 'What it has ended', Unknown: 'What else it may have undone', 'To do': 'What to do' };
 const RECORDED = 'Your vote has been recorded.';
 
 /** @param {Approval} request */
-export const isOpen = request => ['pending', 'approved'].includes(request.state);
+const isReviewed = ({ operation, state }) => operation === 'review' && state === 'approved';
 
 /** @param {Approval} request */
-export const stateBadge = ({ state }) => badge(STATES[state][0], STATES[state][1]);
+export const isOpen = request => ['pending', 'approved'].includes(request.state) && !isReviewed(request);
+
+/**
+ * A review waits until it is decided.
+ * @param {Approval} request
+ */
+export const expires = request => isOpen(request) && request.operation !== 'review';
+
+/** @param {Approval} request */
+const isOfRestore = ({ operation, description }) => operation === 'review' && description.includes('\nBy: ');
+
+/** @param {Approval} request */
+export const askedBy = request => isOfRestore(request) ? 'Restored by ' : 'Asked by ';
+
+/** @param {Approval} request */
+export const stateBadge = request => badge(STATES[request.state][0], isReviewed(request) ? 'Reviewed' : STATES[request.state][1]);
 
 /**
  * Unless the votes already say it.
@@ -58,17 +77,33 @@ function span(seconds) {
   return count(seconds / size, unit);
 }
 
-/** @param {Approval} request */
-const votes = request => (request.votes.length > 0 || request.missing) && [
+/**
+ * @param {Approval} request
+ * @param {boolean} isComparable whether it has data or files that an approver can compare
+ */
+const votes = (request, isComparable) => (request.votes.length > 0 || request.missing) && [
   request.votes.map(({ approver, verdict, time: when, comment }) =>
     h('div.vote', h(`span.${VERDICTS[verdict][0]}`, icon(VERDICTS[verdict][0])), h('span', h('strong', approver), ` ${VERDICTS[verdict][1]} `, h('span.quiet', time(when)),
-      comment && h('div', said(comment))))),
+      comment ? h('div', said(comment)) : isComparable && verdict === 'approve' && h('div.quiet.fine', 'The vote does not say that anything was compared.')))),
   request.missing && h('div.vote', h('span.pending', icon('pending')), h('span', sentence(capital(request.missing)))),
 ];
 
 /** @param {Approval} request */
-const deadline = request => isOpen(request) && ['Expires ', time(request.until),
-  request.state === 'pending' && request.operation !== 'review' && h('div.quiet.fine', `An approval lasts ${span(request.usableFor)}.`)];
+const deadline = request => expires(request) && ['Expires ', time(request.until),
+  request.state === 'pending' && h('div.quiet.fine', `An approval lasts ${span(request.usableFor)}.`)];
+
+/**
+ * The facts of a restore, which follow the first line of its review's description, as in RestoreReview.java.
+ * @param {Approval} request
+ */
+function restoreFacts({ description }) {
+  /** @type {Map<string, string[]>} */
+  const titled = new Map();
+  for (const [, title, text] of description.matchAll(/\n([^:\n]+): (.*)/g)) titled.set(title, [...titled.get(title) ?? [], text]);
+  titled.delete('By');
+  return [...titled].map(([title, texts]) => section(RESTORE_TITLES[title] ?? title,
+    texts.length === 1 ? h('p', sentence(texts[0])) : h('ul.facts', texts.map(text => h('li', sentence(text))))));
+}
 
 /**
  * @param {Approval} request
@@ -127,10 +162,11 @@ function withoutPasskey(request, me) {
  * @param {Approval} request
  * @param {Desk} desk
  */
-function passkeyButtons(request, { me, outcome, approve, comment, submit }) {
+function passkeyButtons(request, { me, outcome, approve, comment, comparison, submit }) {
   const passkeys = request.passkeys.filter(key => key.origin === location.origin && me.owners.includes(key.person));
   /** @param {Verdict} verdict */
   const vote = verdict => action(outcome, async () => {
+    if (verdict === 'approve' && comparison.mismatch()) throw new Error('Your comparison in another tab did not match, so nothing was signed. Compare again, or deny.');
     const signed = await signVote(request, verdict, passkeys, comment.value.replace(/[\s\p{C}]+/gu, ' ').trim());
     await submit(request, () => api(`requests/${request.id}/votes`, 'POST', signed), RECORDED);
     comment.value = '';
@@ -188,16 +224,16 @@ const mayBeAboutAFile = ({ dataDigest, operation, headline, difference: lines })
 /**
  * The section with a request's files. There is none if a program has sent only data.
  * @param {Approval} request
- * @param {(isInDoubt: boolean) => void} doubt
+ * @param {Comparison} comparison
  */
-async function filesOf({ id, operation, mechanism }, doubt) {
+async function filesOf({ id, operation, mechanism }, comparison) {
   if (operation !== 'sign') return false;
   /** @type {Files | undefined} */
   const files = await api(`requests/${id}/files`).catch(error => {
     if (error.status !== 404) throw error;
   });
   if (!files) return h('p.quiet', 'The token no longer keeps the list of this request’s files.');
-  return files.items.length > 0 && fileList({ ...files, mechanism }, doubt);
+  return files.items.length > 0 && fileList({ ...files, mechanism }, comparison);
 }
 
 /**
@@ -211,12 +247,13 @@ export async function requestPage(me, id, list) {
   const approve = h('button.primary', 'Approve with passkey');
   const comment = h('input', { maxLength: 200, autocomplete: 'off' });
   const load = () => api(`approvals/${encodeURIComponent(id)}`);
-  const doubt = (/** @type {boolean} */ isInDoubt) => { approve.disabled = isInDoubt; };
   /** @type {Approval} */
   let shown = await load();
+  const comparison = comparisonOf(shown.id, approve, comment);
+  if (!isOpen(shown)) comparison.forget();
   // These outlast a new vote, with what the approver has compared.
-  const files = await filesOf(shown, doubt);
-  const check = !files && mayBeAboutAFile(shown) && fileCheck(shown, doubt);
+  const files = await filesOf(shown, comparison);
+  const check = !files && mayBeAboutAFile(shown) && fileCheck(shown, comparison);
 
   /** @type {Desk['submit']} */
   async function submit({ state }, send, done) {
@@ -233,20 +270,21 @@ export async function requestPage(me, id, list) {
     fill(missing, request.missing && [sentence(capital(request.missing)), '. ']);
     return h('div.column',
       backLink(list, 'Approvals'),
-      heading(sentence(request.headline), ['Asked by ', h('strong', sentence(request.askedBy)), ', ', time(request.opened), ' ', h('span.fine.exact', '(', clock(request.opened), ')')]),
+      heading(sentence(request.headline), [askedBy(request), h('strong', sentence(request.askedBy)), ', ', time(request.opened), ' ', h('span.fine.exact', '(', clock(request.opened), ')')]),
       section(null, facts({
         State: [stateBadge(request), whyClosed(request) && h('div', whyClosed(request), '.')],
         From: request.origin && [request.job ? jobFacts(request.job) : sentence(request.origin), h('div.quiet.fine', 'Checked by the service.')],
         Says: request.purpose && [said(request.purpose), h('div.quiet.fine', 'Their own words, not checked.')],
         Data: check,
-        Votes: votes(request),
+        Votes: votes(request, Boolean(files || check)),
         Time: deadline(request),
       })),
       files,
+      isOfRestore(request) && restoreFacts(request),
       request.unreadable && note('failed', 'Do not approve this: its changes cannot be shown. ', sentence(capital(request.unreadable)), '.'),
       request.difference.length > 0 && section('What changes', difference(request.difference)),
       outcome,
-      isOpen(request) && decision(request, { me, outcome, approve, comment, submit }),
+      isOpen(request) && decision(request, { me, outcome, approve, comment, comparison, submit }),
       technical(me, request));
   });
   return page;

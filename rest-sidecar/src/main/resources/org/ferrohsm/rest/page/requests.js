@@ -4,7 +4,7 @@
 
 import { api } from './api.js';
 import { address, command, empty, filters, h, heading, live, pager, plain, quoted, section, time } from './dom.js';
-import { isOpen, requestPage, stateBadge, whyClosed } from './request.js';
+import { askedBy, expires, requestPage, stateBadge, whyClosed } from './request.js';
 import { backLink, capital, count, sentence } from './words.js';
 
 /**
@@ -36,7 +36,7 @@ const row = (request, isNew) => h(isNew ? 'li.request.new' : 'li.request',
     h('a', { href: `#/requests/${request.id}` }, sentence(request.headline)),
     request.origin && h('div.fine', h('span.quiet', 'From '), plain(request.job?.summary ?? request.origin)),
     request.purpose && h('div.fine', h('span.quiet', 'Says '), h('span.said', quoted(request.purpose, 80))),
-    h('div.quiet.fine', 'Asked by ', sentence(request.askedBy), ', ', time(request.opened), isOpen(request) && [' · expires ', time(request.until)],
+    h('div.quiet.fine', askedBy(request), sentence(request.askedBy), ', ', time(request.opened), expires(request) && [' · expires ', time(request.until)],
       ' · ', h('code.id', { title: 'How its id begins' }, request.id.slice(0, 8)))),
   h('div',
     stateBadge(request),

@@ -45,6 +45,12 @@ export function said(text) {
   return element;
 }
 
+/**
+ * A checksum to read aloud or to compare by eye: in groups of four, of which each line has a multiple of four.
+ * @param {string} hex
+ */
+export const checksumBlock = hex => h('code.checksum', (hex.match(/.{1,16}/g) ?? []).map(part => [h('span', part.replace(/.{4}(?=.)/g, '$& ')), ' ']));
+
 /** @param {Rule[]} rules */
 export const ruleList = rules => h('ul.rows.rules', rules.map(({ name, effect, sentence: text, terms }) => h('li',
   h('div', badge(EFFECTS[effect][0], EFFECTS[effect][1]), h('div.quiet.fine', plain(name))),
