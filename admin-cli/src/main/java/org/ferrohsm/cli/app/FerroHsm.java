@@ -8,6 +8,9 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import org.ferrohsm.cli.apply.Apply;
+import org.ferrohsm.cli.apply.ClientRenew;
+import org.ferrohsm.cli.apply.PersonCommand;
+import org.ferrohsm.cli.apply.ProjectCommand;
 import org.ferrohsm.cli.audit.AuditCommand;
 import org.ferrohsm.cli.cert.CertCommand;
 import org.ferrohsm.cli.client.ClientCommand;
@@ -58,10 +61,12 @@ public final class FerroHsm {
             new CertCommand(),
             new OpenPgpCommand(),
             new CosignerCommand(),
+            new PersonCommand(),
+            new ProjectCommand(),
             new ApproverCommand(),
             new PolicyCommand(),
             new ApprovalCommand(),
-            new ClientCommand(),
+            new ClientCommand(ClientRenew::new),
             new IssuerCommand(),
             new WebhookCommand(),
             new AuditCommand(),

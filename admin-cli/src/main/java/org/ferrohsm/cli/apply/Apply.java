@@ -4,38 +4,29 @@ package org.ferrohsm.cli.apply;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.Safekeeping;
-import org.ferrohsm.cli.command.ServiceAccount;
 import org.ferrohsm.cli.command.ServiceFolder;
 import org.ferrohsm.cli.command.SoPinOption;
 import org.ferrohsm.cli.command.UnknownNames;
 import org.ferrohsm.cli.command.Verb;
-import org.ferrohsm.cli.governance.Invitations;
 import org.ferrohsm.cli.input.Account;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.admin.ChangeOperations.Declaration;
-import org.ferrohsm.core.admin.ChangeOperations.InvitedKey;
 import org.ferrohsm.core.admin.ChangeOperations.Mode;
 import org.ferrohsm.core.admin.ChangeOperations.Options;
 import org.ferrohsm.core.admin.ChangeOperations.Outcome;
-import org.ferrohsm.core.admin.ChangeOperations.Status;
 import org.ferrohsm.core.admin.ProtectionOperations.Report;
 import org.ferrohsm.core.apply.DeclaredToken;
 import org.ferrohsm.core.apply.Plan;
 import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.ck.Cku;
-import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.token.TokenLabels;
@@ -54,8 +45,18 @@ import picocli.CommandLine.Parameters;
                     + " repeated at any time. It never destroys or replaces a key."
         })
 public final class Apply extends Verb {
-    @Parameters(paramLabel = "FILE", description = "a JSON file (docs/use/apply.md)")
-    Path file = Path.of("");
+    @Parameters(paramLabel = "FILE", arity = "0..1", description = "a JSON file (docs/use/apply.md)")
+    @Nullable
+    Path file;
+
+    @Option(
+            names = "--export",
+            description = "changes nothing, and writes FILE (default: " + Export.FILE
+                    + ") from the tokens, with the policy and the public keys beside it; FILE can also be a folder")
+    boolean export;
+
+    @Option(names = "--replace", description = "with --export, replaces files that differ")
+    boolean replace;
 
     @Option(names = "--token", paramLabel = "LABEL", description = "only this token of the file (default: all)")
     @Nullable
@@ -100,6 +101,19 @@ public final class Apply extends Verb {
 
     @Override
     protected ExitCode run() {
+        if (export) {
+            if (dryRun || prune || again || pin != null || account != null) {
+                throw new CliException(
+                        ExitCode.USAGE,
+                        "--export changes no token, so it takes no --dry-run, --prune, --again, --pin or --account");
+            }
+            return new Export(invocation, soPin, replace).run(Optional.ofNullable(file), Optional.ofNullable(only));
+        }
+        if (file == null || replace) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    replace ? "--replace needs --export" : "name the FILE to apply, or write one with --export");
+        }
         ApplyInput input = ApplyInput.read(invocation, file);
         List<DeclaredToken> tokens = input.tokens(Optional.ofNullable(only));
         ServiceFolder folder = new ServiceFolder(invocation.config());
@@ -110,7 +124,7 @@ public final class Apply extends Verb {
                 Optional.ofNullable(account).map(Account::of),
                 folder.defaultAccount(),
                 List.of());
-        ApplyReport report = new ApplyReport(invocation);
+        ApplyReport report = new ApplyReport(invocation, ApplyReport.OF_FILE);
         try (Hsm hsm = invocation.open()) {
             // A mistake in the last token must not leave the first one changed.
             List<Target> targets = tokens.stream()
@@ -124,11 +138,11 @@ public final class Apply extends Verb {
                 if (dryRun) {
                     report.end(target.outcome, target.session.isEmpty(), List.of(), Report.NONE);
                 } else if (target.session.isPresent()) {
-                    apply(hsm, input.declaration(), target, options, folder, report);
+                    apply(hsm, input.declaration(), target, options, report);
                 } else {
                     Target created = create(hsm, target, report);
                     try {
-                        apply(hsm, input.declaration(), created, options, folder, report);
+                        apply(hsm, input.declaration(), created, options, report);
                     } catch (HsmException | CliException e) {
                         takeBack(hsm, created, report);
                         throw e;
@@ -178,46 +192,10 @@ public final class Apply extends Verb {
         return found.stream().findFirst();
     }
 
-    private void apply(
-            Hsm hsm,
-            Declaration declaration,
-            Target target,
-            Options options,
-            ServiceFolder folder,
-            ApplyReport report) {
-
+    private void apply(Hsm hsm, Declaration declaration, Target target, Options options, ApplyReport report) {
         Session session = target.session.orElseThrow();
-        List<InvitedKey> keys = invite(hsm, session, target.outcome);
-        BiFunction<Mode, Boolean, Outcome> call = (mode, anew) -> hsm.admin()
-                .changes()
-                .apply(
-                        session.handle(),
-                        declaration,
-                        new Options(mode, prune, anew, options.account(), options.defaultAccount(), keys));
-        Outcome outcome = call.apply(Mode.APPLY, again);
-        if (outcome.status() == Status.PENDING && invocation.approvals().isWanted()) {
-            report.beforeWaiting(outcome);
-            outcome = await(outcome, mode -> call.apply(mode, false));
-        }
-        ServiceAccount.problem(invocation.config(), hsm, session)
-                .filter(problem -> account == null)
-                .ifPresent(report::refusesClients);
-        report.end(
-                outcome,
-                false,
-                folder.update(target.slot, () -> hsm.admin().changes().files(session.handle())),
-                outcome.status() == Status.APPLIED || outcome.status() == Status.UNCHANGED
-                        ? protection(hsm, session)
-                        : Report.NONE);
-    }
-
-    /** The change has been made, so a failure here must not look like its failure. */
-    private static Report protection(Hsm hsm, Session session) {
-        try {
-            return hsm.protection(session, false);
-        } catch (HsmException e) {
-            return Report.notChecked(String.valueOf(e.getMessage()), "run `ferrohsm doctor --keys`");
-        }
+        new ChangeRun(invocation, hsm, session, target.slot, report)
+                .run(target.outcome, options, each -> hsm.admin().changes().apply(session.handle(), declaration, each));
     }
 
     private Target create(Hsm hsm, Target target, ApplyReport report) {
@@ -256,44 +234,6 @@ public final class Apply extends Verb {
                             : token + " stays, because it is no longer empty.");
         } catch (HsmException e) {
             invocation.remark(token + " stays: " + e.getMessage() + ". `ferrohsm token delete` removes it.");
-        }
-    }
-
-    /** The keys that came by invitation, after inviting those who have none. */
-    private List<InvitedKey> invite(Hsm hsm, Session session, Outcome first) {
-        List<Invitations.Invitee> missing = first.missing().stream()
-                .map(each -> new Invitations.Invitee(each.person(), each.needsKeyFile()))
-                .toList();
-        return new Invitations(invocation, hsm, session, Optional.empty())
-                .collect(missing, invocation.approvals().isWanted()).keys().stream()
-                        .map(key -> new InvitedKey(key.name(), key.person(), key.key()))
-                        .toList();
-    }
-
-    private Outcome await(Outcome pending, Function<Mode, Outcome> call) {
-        AtomicReference<Outcome> last = new AtomicReference<>(pending);
-        try {
-            return invocation.approvals().repeat(() -> {
-                Outcome outcome = call.apply(Mode.APPLY);
-                last.set(outcome);
-                if (outcome.status() == Status.PENDING) {
-                    throw Fault.FUNCTION_REJECTED.awaiting(
-                            outcome.request().orElseThrow(), "the change needs approval");
-                }
-                return outcome;
-            });
-        } catch (HsmException e) {
-            if (e.request() == null) {
-                throw e;
-            }
-            return Objects.requireNonNull(last.get());
-        } catch (CliException ended) {
-            // Another node may have made the change.
-            Outcome now = call.apply(Mode.CHECK);
-            if (now.status() == Status.UNCHANGED || now.status() == Status.DENIED) {
-                return now;
-            }
-            throw ended;
         }
     }
 }

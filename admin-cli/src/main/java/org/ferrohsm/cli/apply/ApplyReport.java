@@ -27,7 +27,15 @@ import org.ferrohsm.core.governance.change.Difference;
 
 /** Tells people about each token as it is done, and programs about all of them at the end. */
 final class ApplyReport {
+    /** The advice that depends on what has asked for the change. */
+    record Advice(String publicKeys, String afterDenial) {}
+
+    static final Advice OF_FILE =
+            new Advice("name their public keys in the file", "Change the file, or ask anew with --again.");
+
     private final Invocation invocation;
+    private final Advice advice;
+    private final List<String> results = new ArrayList<>();
     private final List<Map<String, Object>> tokens = new ArrayList<>();
     private final Set<ExitCode> codes = EnumSet.noneOf(ExitCode.class);
     private String label = "";
@@ -36,7 +44,8 @@ final class ApplyReport {
     private List<String> shown = List.of();
     private List<String> earlierNotes = List.of();
 
-    ApplyReport(Invocation invocation) {
+    ApplyReport(Invocation invocation, Advice advice) {
+        this.advice = advice;
         this.invocation = invocation;
     }
 
@@ -68,13 +77,18 @@ final class ApplyReport {
         refusal = Optional.of("Warning: " + problem + ": " + ServiceAccounts.ADVICE + ".");
     }
 
+    /** Adds a sentence on something that the command has done, or that is left to do, to the next {@link #end}. */
+    void add(String result) {
+        results.add(result);
+    }
+
     void beforeWaiting(Outcome outcome) {
         show(difference(outcome));
         print(outcome.notes());
         earlierNotes = outcome.notes();
     }
 
-    private static List<String> difference(Outcome outcome) {
+    static List<String> difference(Outcome outcome) {
         return outcome.text().stream()
                 .flatMap(text -> Difference.of(ChangeText.decode(text)).stream())
                 .map(Object::toString)
@@ -91,7 +105,7 @@ final class ApplyReport {
 
     /** {@code isMissing} says that a dry run has found no such token. */
     void end(Outcome outcome, boolean isMissing, List<String> files, Report protection) {
-        List<String> notes = Stream.of(outcome.notes().stream(), files.stream(), refusal.stream())
+        List<String> notes = Stream.of(outcome.notes().stream(), files.stream(), results.stream(), refusal.stream())
                 .flatMap(each -> each)
                 .toList();
         List<String> missing =
@@ -132,12 +146,13 @@ final class ApplyReport {
         return lines;
     }
 
-    private static String missing(List<MissingPerson> people) {
+    private String missing(List<MissingPerson> people) {
         return "Without a key so far: "
                 + people.stream()
                         .map(each -> each.person() + (each.needsKeyFile() ? " (needs a key file)" : ""))
                         .collect(Collectors.joining(", "))
-                + ". Once they have used their links, run this command on a terminal and type their fingerprints. Or name their public keys in the file.";
+                + ". Once they have used their links, run this command on a terminal and type their fingerprints. Or "
+                + advice.publicKeys() + ".";
     }
 
     private String sentence(Outcome outcome) {
@@ -153,9 +168,7 @@ final class ApplyReport {
             case PENDING ->
                 "Request " + request + " is waiting for approval: `ferrohsm approval approve " + request
                         + " --key FILE`. Then run this command again.";
-            case DENIED ->
-                "Request " + request
-                        + " for this change was denied or revoked. Change the file, or ask anew with --again.";
+            case DENIED -> "Request " + request + " for this change was denied or revoked. " + advice.afterDenial();
             case APPLIED -> "Applied the change to the token " + label + ".";
         };
     }

@@ -4,6 +4,7 @@ package org.ferrohsm.cli.client;
 
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.Noun;
 import picocli.CommandLine.Command;
@@ -15,6 +16,13 @@ import picocli.CommandLine.Command;
                 "decides who can use the HTTP service, KMIP, or PKCS#11 and Java over the network, and creates their credentials",
         synopsisSubcommandLabel = "VERB")
 public final class ClientCommand implements Noun {
+    private final Function<Invocation, Callable<Integer>> renew;
+
+    /** {@code renew} makes the verb of that name, which builds on {@code apply}. */
+    public ClientCommand(Function<Invocation, Callable<Integer>> renew) {
+        this.renew = renew;
+    }
+
     @Override
     public List<Callable<Integer>> verbs(Invocation run) {
         return List.of(
@@ -28,6 +36,7 @@ public final class ClientCommand implements Noun {
                 new ClientKmip(run),
                 new ClientEvidence(run),
                 new ClientIdentities(run),
+                renew.apply(run),
                 new ClientReissue(run),
                 new ClientRevoke(run),
                 new ClientRemove(run));

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.admin.Administration;
@@ -31,6 +30,7 @@ public final class UnknownNames {
     private final Set<String> issuers = new TreeSet<>();
     private final Set<String> clients = new TreeSet<>();
     private final Set<String> people = new TreeSet<>();
+    private final Set<String> groups = new TreeSet<>();
     private Predicate<String> hasKey = label -> false;
 
     private UnknownNames(Invocation invocation) {
@@ -53,7 +53,10 @@ public final class UnknownNames {
         admin.clients()
                 .list(handle)
                 .forEach(info -> names.clients.add(info.client().name()));
-        admin.people().keys(handle).forEach(key -> names.people.add(key.person()));
+        admin.people().keys(handle).forEach(key -> {
+            names.people.add(key.person());
+            names.groups.addAll(key.groups());
+        });
         admin.tokens().users(handle).forEach(user -> names.people.add(user.name()));
         names.hasKey = label -> !admin.keys()
                 .find(handle, Template.builder().put(Cka.CKA_LABEL, label).build())
@@ -63,14 +66,13 @@ public final class UnknownNames {
 
     /** The groups of an approver, if a policy is in force. */
     public static void checkGroups(Invocation invocation, Hsm hsm, Session session, Collection<String> groups) {
-        policy(hsm, session).ifPresent(policy -> {
-            Set<String> known = new TreeSet<>();
-            policy.quorums()
-                    .keySet()
-                    .forEach(quorum -> known.addAll(quorum.counts().keySet()));
-            new UnknownNames(invocation)
-                    .warnUnless(known, groups, "the policy has no group ", ", so its votes count for nothing");
-        });
+        policy(hsm, session)
+                .ifPresent(policy -> new UnknownNames(invocation)
+                        .warnUnless(
+                                policy.groups(),
+                                groups,
+                                "the policy has no group ",
+                                ", so its votes count for nothing"));
     }
 
     /** A token with a policy refuses unknown tags by itself. */
@@ -85,6 +87,7 @@ public final class UnknownNames {
     public void check(DeclaredToken file) {
         issuers.addAll(file.issuers());
         people.addAll(file.people());
+        groups.addAll(file.groups());
         file.clients().forEach(client -> clients.add(client.name()));
         hasKey = ((Predicate<String>) file.keys()::contains).or(hasKey);
         file.clients().forEach(this::check);
@@ -114,11 +117,17 @@ public final class UnknownNames {
     public void check(PolicyDocument policy) {
         policy.rules().forEach(rule -> {
             checkLabels(rule.labels(), "the " + rule.named());
-            List<String> named = rule.accounts().stream()
-                    .flatMap(account -> RequesterId.clientOf(account).stream())
-                    .sorted()
+            List<String> named = rule.clients().stream()
+                    .filter(client -> !client.contains("*"))
                     .toList();
             warnUnless(clients, named, "the token has no client ", ", which the " + rule.named() + " names");
+            if (policy.format() >= PolicyDocument.WITH_GROUPS) {
+                warnUnless(groups, rule.groups(), "nobody is in the group ", ", which the " + rule.named() + " names");
+            } else if (!rule.groups().isEmpty() || named.size() < rule.clients().size()) {
+                invocation.remark("Warning: the groups and patterns in the \"accounts\" of the " + rule.named()
+                        + " admit nobody, unless the policy has \"ferrohsm-policy\": " + PolicyDocument.WITH_GROUPS
+                        + ".");
+            }
         });
     }
 

@@ -23,10 +23,10 @@ record CiJob(Platform platform, String owner, Optional<CiIdentity> jwt) {
                   - uses: ./.ferrohsm
                     with:
                       url: "%1$s"
-                      # For OpenPGP: the key release-openpgp, the public-key release.asc, and `format: openpgp`.
-                      key: release
-                      # The output of `ferrohsm key export release`. No other key's signature is accepted.
-                      public-key: release.pem
+                      # For OpenPGP: the key %3$s, the public-key %2$s.asc, and `format: openpgp`.
+                      key: %2$s
+                      # The output of `ferrohsm key export %2$s`. No other key's signature is accepted.
+                      public-key: %2$s.pem
                       files: SHA256SUMS
                 """),
         GITLAB("""
@@ -35,10 +35,10 @@ record CiJob(Platform platform, String owner, Optional<CiIdentity> jwt) {
                   - local: .ferrohsm/templates/sign.yml
                     inputs:
                       url: "%1$s"
-                      # For OpenPGP: the key release-openpgp, the public-key release.asc, and `format: openpgp`.
-                      key: release
-                      # The output of `ferrohsm key export release`. No other key's signature is accepted.
-                      public-key: release.pem
+                      # For OpenPGP: the key %3$s, the public-key %2$s.asc, and `format: openpgp`.
+                      key: %2$s
+                      # The output of `ferrohsm key export %2$s`. No other key's signature is accepted.
+                      public-key: %2$s.pem
                       # An artifact of an earlier stage. The signature is an artifact of the job `sign`.
                       files: SHA256SUMS
                       rules:
@@ -49,10 +49,10 @@ record CiJob(Platform platform, String owner, Optional<CiIdentity> jwt) {
                 """),
         TOKEN("""
                 #!/bin/sh
-                # FERROHSM_CREDENTIAL_FILE must name a file with the output of `ferrohsm client token ci --wait`.
-                # release.pem is the output of `ferrohsm key export release`. No other key's signature is accepted.
-                # For OpenPGP: the key release-openpgp, with --format openpgp --public release.asc.
-                exec ferrohsm key sign release --in SHA256SUMS --out SHA256SUMS.sig --server '%1$s' --public release.pem --wait
+                # FERROHSM_CREDENTIAL_FILE must name a file with the output of `ferrohsm client token %4$s --wait`.
+                # %2$s.pem is the output of `ferrohsm key export %2$s`. No other key's signature is accepted.
+                # For OpenPGP: the key %3$s, with --format openpgp --public %2$s.asc.
+                exec ferrohsm key sign %2$s --in SHA256SUMS --out SHA256SUMS.sig --server '%1$s' --public %2$s.pem --wait
                 """);
 
         private final String step;
@@ -67,7 +67,11 @@ record CiJob(Platform platform, String owner, Optional<CiIdentity> jwt) {
     }
 
     String step(URI url) {
-        return platform.step.formatted(url);
+        return step(url.toString(), CLIENT, "release");
+    }
+
+    String step(String url, String client, String key) {
+        return platform.step.formatted(url, key, key + "-openpgp", client);
     }
 
     /** What is left to do in the repository, once the key exists. */

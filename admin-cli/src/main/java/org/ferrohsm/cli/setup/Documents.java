@@ -6,14 +6,17 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.record.RequesterId;
+import org.ferrohsm.core.governance.policy.PolicyDocument;
 
 /** The policy, and the file for {@code apply}. */
-final class Documents {
+public final class Documents {
     static final String POLICY = "policy.json";
     static final String APPLY = "ferrohsm.json";
     static final String OPENPGP_KEY = "release-openpgp";
@@ -21,7 +24,7 @@ final class Documents {
     /** The rules for the label keep the key from being renamed, and cover its public key and certificate, which have no tags. */
     private static final String POLICY_TEXT = """
             {
-              "ferrohsm-policy": 2,
+              "ferrohsm-policy": %4$d,
               "version": 1,
               "description": "It takes a quorum to use, destroy, retire or replace a release key.",
               "default": "allow",
@@ -55,30 +58,47 @@ final class Documents {
 
     static String policy(Plan plan) {
         return POLICY_TEXT.formatted(
-                plan.quorum(), plan.hasAuthority() ? AUTHORITY_RULES.formatted(plan.quorum()) : "", accounts(plan));
+                plan.quorum(),
+                plan.hasAuthority() ? AUTHORITY_RULES.formatted(plan.quorum()) : "",
+                accounts(plan),
+                plan.requesters().isEmpty() ? 2 : PolicyDocument.WITH_GROUPS);
     }
 
-    /** Otherwise an approver could ask under the shared PIN, and then vote on that request. */
+    /**
+     * Who can ask. Without that, an approver could ask under the shared PIN, and then vote on that request. It names no client, and if
+     * possible no person, because the other file says who they are and which keys a client may use.
+     */
     private static String accounts(Plan plan) {
+        boolean areApprovers = Set.copyOf(plan.requesters()).equals(Set.copyOf(plan.approvers()));
         return plan.requesters().isEmpty()
                 ? ""
                 : Stream.concat(
-                                plan.ci().map(job -> RequesterId.clientLogin(CiJob.CLIENT)).stream(),
-                                plan.requesters().stream())
+                                Stream.of(RequesterId.clientLogin("*")),
+                                areApprovers ? Stream.of(PolicyDocument.GROUP + "release") : plan.requesters().stream())
                         .collect(Collectors.joining("\", \"", ",\n     \"accounts\": [\"", "\"]"));
     }
 
     static String applyFile(Plan plan) {
-        ObjectMapper json = new ObjectMapper();
-        ObjectNode file = json.createObjectNode().put("ferrohsm-apply", 1);
+        ObjectNode file = JsonNodeFactory.instance.objectNode().put("ferrohsm-apply", 1);
         ObjectNode token = file.putObject("tokens").putObject(plan.token()).put("policy", POLICY);
-        addKey(token, "release", Product.keyType(plan.products(), false), "release");
+        ObjectNode release = addKey(token, "release", Product.keyType(plan.products(), false), "release");
+        if (Product.leavesTypeOpen(plan.products())) {
+            // Scripts for release 1.0.0 generate this key themselves.
+            release.putArray("existing-types").add("ec:P-256");
+            file.put("ferrohsm-apply", 2);
+        }
         addKey(token, OPENPGP_KEY, Product.keyType(plan.products(), true), OPENPGP_KEY);
         if (plan.hasAuthority()) {
             addKey(token, "root", "ec:P-256", "ca");
         }
         addPeople(token, plan);
-        plan.ci().ifPresent(job -> addClient(token, job, plan));
+        plan.ci()
+                .ifPresent(job -> addClient(
+                        token,
+                        CiJob.CLIENT,
+                        job,
+                        List.of("release", OPENPGP_KEY),
+                        plan.url().toString()));
         plan.issuerAudience()
                 .ifPresent(audience -> token.putObject("issuers")
                         .putObject("login")
@@ -90,29 +110,37 @@ final class Documents {
                         .putObject("team")
                         .put("format", chat.format())
                         .put("url", chat.url()));
+        return text(file);
+    }
+
+    /** A file for {@code apply} as people read it. */
+    public static String text(ObjectNode file) {
         Separators separators =
                 Separators.createDefaultInstance().withObjectFieldValueSpacing(Separators.Spacing.AFTER);
         try {
-            return json.writer(new DefaultPrettyPrinter(separators)).writeValueAsString(file) + "\n";
+            return new ObjectMapper()
+                            .writer(new DefaultPrettyPrinter(separators))
+                            .writeValueAsString(file) + "\n";
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a tree can always be written", e);
         }
     }
 
-    private static void addKey(ObjectNode token, String label, String type, String tag) {
+    static ObjectNode addKey(ObjectNode token, String label, String type, String tag) {
         ObjectNode key = token.withObjectProperty("keys").putObject(label).put("type", type);
         key.putArray("usage").add("sign");
         key.putArray("tags").add(tag);
+        return key;
     }
 
     private static void addPeople(ObjectNode token, Plan plan) {
         ObjectNode people = token.putObject("people");
         addTo(people, plan.administrators(), "groups", "admins");
         addTo(people, plan.approvers(), "groups", "release");
-        // Otherwise nobody could open the Status page, or stop a key from a browser.
+        // Otherwise nobody could open the Status and Audit pages, or stop a key from a browser.
         addTo(people, plan.administrators(), "allow", "monitor");
         addTo(people, plan.administrators(), "allow", "suspend");
-        addTo(people, plan.auditors(), "allow", "audit");
+        addTo(people, plan.auditors().isEmpty() ? plan.administrators() : plan.auditors(), "allow", "audit");
         plan.publicKeys()
                 .forEach((name, file) ->
                         people.withObjectProperty(name).putObject("keys").put(name, file));
@@ -123,15 +151,15 @@ final class Documents {
                 name -> people.withObjectProperty(name).withArrayProperty(list).add(word));
     }
 
-    private static void addClient(ObjectNode token, CiJob job, Plan plan) {
-        ObjectNode client = token.putObject("clients").putObject(CiJob.CLIENT);
+    static void addClient(ObjectNode token, String name, CiJob job, List<String> keys, String url) {
+        ObjectNode client = token.putObject("clients").putObject(name);
         client.putArray("owners").add(job.owner());
         client.putArray("allow").add("sign");
-        client.putArray("keys").add("release").add(OPENPGP_KEY);
-        job.jwt().ifPresent(identity -> addIdentity(client.putObject("jwt"), identity, plan));
+        keys.forEach(client.putArray("keys")::add);
+        job.jwt().ifPresent(identity -> addIdentity(client.putObject("jwt"), identity, url));
     }
 
-    private static void addIdentity(ObjectNode jwt, CiIdentity identity, Plan plan) {
+    private static void addIdentity(ObjectNode jwt, CiIdentity identity, String url) {
         jwt.put("issuer", identity.issuer());
         identity.claims().forEach((claim, patterns) -> {
             if (patterns.size() > 1) {
@@ -142,6 +170,6 @@ final class Documents {
                 jwt.withObjectProperty("claims").put(claim, patterns.get(0));
             }
         });
-        jwt.put("audience", plan.url().toString());
+        jwt.put("audience", url);
     }
 }

@@ -50,6 +50,16 @@ enum Product {
                 .orElseThrow(() -> wrong(PlainText.quoted(word) + " is not one of " + NAMES + " or " + ANYTHING));
     }
 
+    /** Whether the products do not say which verifiers the bare signatures will have. */
+    static boolean leavesTypeOpen(Set<Product> products) {
+        return products.equals(EnumSet.allOf(Product.class)) || !needsKey(products, false);
+    }
+
+    /** Whether one of the products needs the key for this format. */
+    static boolean needsKey(Set<Product> products, boolean isOpenPgp) {
+        return products.stream().anyMatch(each -> each.isOpenPgp == isOpenPgp);
+    }
+
     /** The type of the key for one format. A key that none of the products needs is RSA, since its verifiers are not known yet. */
     static String keyType(Set<Product> products, boolean isOpenPgp) {
         List<Product> own =

@@ -48,6 +48,11 @@ public final class RequesterId {
         return new RequesterId(signedIn.login());
     }
 
+    /** Somebody who logs in by name, under an account that is not known yet. */
+    public static RequesterId ofName(String name) {
+        return new RequesterId(name);
+    }
+
     /** Whoever has started a CI job, by their accounts at the forge. */
     public static RequesterId ofStarter(JobOrigin job) {
         return new RequesterId(String.join(" ", job.starterAccounts()));
@@ -61,6 +66,11 @@ public final class RequesterId {
     /** What audit records and a rule's {@code accounts} call a client, such as {@code client:ci}. */
     public static String clientLogin(String name) {
         return CLIENT + name;
+    }
+
+    /** What a rule's {@code accounts} calls the clients of an owner, such as {@code owner:alice}. */
+    public static String ownerAccount(String name) {
+        return OWNER + name;
     }
 
     /** What audit records call a person who has signed in to the service, such as {@code person:alice}. */

@@ -177,6 +177,11 @@ public final class Clients {
         return prepare(session, name, true, Optional.of(callers), days, Optional.of(account));
     }
 
+    /** Makes an API token, without storing it. */
+    public Prepared prepareApiToken(Session session, String name, long days) {
+        return prepare(session, name, false, Optional.empty(), days, Optional.empty());
+    }
+
     /** Makes the credential that the service adds to sign-ins, without storing it. */
     public Prepared prepareForSignIns(Session session, long days, String account) {
         return prepare(session, SignInFile.CLIENT, true, Optional.empty(), days, Optional.of(account));
@@ -337,7 +342,7 @@ public final class Clients {
         return ClientRow.find(rows, name).orElseThrow(() -> unknown(name));
     }
 
-    static HsmException unknown(String name) {
+    public static HsmException unknown(String name) {
         return Fault.ARGUMENTS_BAD.because("there is no client " + name + ": see `ferrohsm client list`");
     }
 

@@ -43,11 +43,14 @@ import org.ferrohsm.platform.Accounts;
 /** Reads the file of {@code ferrohsm apply}. What is not in docs/spec/apply.md is refused with its line. */
 public final class ApplyFile {
     private static final String FORMAT_FIELD = "ferrohsm-apply";
-    private static final long FORMAT = 1;
+
+    /** The format in which a file can refer to what the token has: a key of another type, a webhook's address, a certificate. */
+    private static final long WITH_EXISTING = 2;
 
     private final Path path;
     private final String serviceUrl;
     private final Function<String, byte[]> sources;
+    private long format;
 
     private ApplyFile(Path path, String serviceUrl, Function<String, byte[]> sources) {
         this.path = path;
@@ -107,8 +110,9 @@ public final class ApplyFile {
                     "this is a policy: use `ferrohsm policy apply`, or name it in the field \"policy\"");
         }
         document.allowOnly(FORMAT_FIELD, "$schema", "description", "tokens");
-        if (document.number(FORMAT_FIELD) != FORMAT) {
-            throw document.wrong(FORMAT_FIELD, "\"" + FORMAT_FIELD + "\" must be " + FORMAT);
+        format = document.number(FORMAT_FIELD);
+        if (format < 1 || format > WITH_EXISTING) {
+            throw document.wrong(FORMAT_FIELD, "\"" + FORMAT_FIELD + "\" must be 1 or " + WITH_EXISTING);
         }
         document.optionalText("$schema");
         document.optionalText("description");
@@ -205,7 +209,13 @@ public final class ApplyFile {
 
     private Declared key(String label, JsonFields object, SourceLine line) {
         line.check(() -> KeyKinds.checkLabel(label));
-        object.allowOnly("type", "usage", "tags");
+        if (format < WITH_EXISTING) {
+            object.allowOnly("type", "usage", "tags");
+        }
+        object.allowOnly("type", "existing-types", "usage", "tags");
+        List<String> others = object.texts("existing-types");
+        List<KeySpec> existing = line(object, "existing-types")
+                .get(() -> others.stream().map(KeySpec::parse).toList());
         String type = object.text("type");
         List<String> words = object.texts("usage");
         KeySpec spec = line(object, "type").get(() -> KeySpec.parse(type));
@@ -217,6 +227,7 @@ public final class ApplyFile {
         return new Declared(
                 Fields.NONE
                         .with("type", spec.toString())
+                        .withSet("existing-types", existing)
                         .withSet("usage", usage)
                         .withSet("tags", tags),
                 tags.isEmpty() ? line : line(object, "tags"));
@@ -287,7 +298,11 @@ public final class ApplyFile {
             if (!client.rights().contains(Right.KMIP)) {
                 throw at.wrong("a client with certificates for KMIP needs the right \"kmip\"");
             }
-            at.check(() -> KmipCredential.declare(token, name, reference, file(reference), at));
+            if (format >= WITH_EXISTING && KmipCredential.isFingerprint(reference)) {
+                KmipCredential.declareEnrolled(token, name, reference, at);
+            } else {
+                at.check(() -> KmipCredential.declare(token, name, reference, file(reference), at));
+            }
         }
         JsonFields jwt = object.optionalObject("jwt");
         if (jwt != null) {
@@ -317,7 +332,11 @@ public final class ApplyFile {
 
     private void webhook(DeclaredToken token, String name, JsonFields object, SourceLine line) {
         object.allowOnly("format", "url");
-        String format = object.text("format");
+        String form = object.text("format");
+        if (format >= WITH_EXISTING && !object.names().contains("url")) {
+            token.all(Kind.WEBHOOK).put(name, new Declared(Fields.NONE.with("format", form), line));
+            return;
+        }
         String source = object.text("url");
         if (!source.matches("(file|env):.+")) {
             throw object.wrong("url", "a webhook's address is a secret, so \"url\" must be file:PATH or env:NAME");
@@ -326,6 +345,6 @@ public final class ApplyFile {
                 .get(() -> SmallText.clean(sources.apply(source), source).strip());
         token.webhookUrls.put(name, url);
         token.all(Kind.WEBHOOK)
-                .put(name, new Declared(line.get(() -> ItemFields.of(WebhookFile.describe(name, format, url))), line));
+                .put(name, new Declared(line.get(() -> ItemFields.of(WebhookFile.describe(name, form, url))), line));
     }
 }

@@ -6,17 +6,25 @@ import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.access.ClientCall;
 import org.ferrohsm.core.access.Clients;
 import org.ferrohsm.core.access.IdentityClaims;
 import org.ferrohsm.core.access.Names;
+import org.ferrohsm.core.admin.ChangeOperations.ApiToken;
+import org.ferrohsm.core.admin.ChangeOperations.Contents;
 import org.ferrohsm.core.admin.ChangeOperations.Declaration;
 import org.ferrohsm.core.admin.ChangeOperations.JwtIdentity;
 import org.ferrohsm.core.admin.ChangeOperations.Mode;
@@ -24,16 +32,25 @@ import org.ferrohsm.core.admin.ChangeOperations.Options;
 import org.ferrohsm.core.admin.ChangeOperations.Outcome;
 import org.ferrohsm.core.admin.ChangeOperations.ServiceFile;
 import org.ferrohsm.core.admin.ChangeOperations.Status;
+import org.ferrohsm.core.admin.ChangeOperations.Task;
+import org.ferrohsm.core.admin.ChangeOperations.TaskKind;
+import org.ferrohsm.core.admin.ChangeOperations.TaskOutcome;
+import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.admin.WebhookFile;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Changes;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.Requester;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
+import org.ferrohsm.core.governance.change.ChangeText;
 import org.ferrohsm.core.governance.change.Kind;
+import org.ferrohsm.core.governance.policy.WrongLine;
 import org.ferrohsm.core.issuer.IssuerDirectory;
 import org.ferrohsm.core.issuer.Issuers;
+import org.ferrohsm.core.keyring.KeyKinds;
+import org.ferrohsm.core.named.KeyLookup;
 import org.ferrohsm.core.named.NamedKey;
 import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.core.service.Gate;
@@ -42,12 +59,14 @@ import org.ferrohsm.core.service.SessionService;
 import org.ferrohsm.core.service.SlotService;
 import org.ferrohsm.core.session.Caller;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.core.token.Holder;
 import org.ferrohsm.core.token.PrivateRows;
 import org.ferrohsm.core.token.Role;
 import org.ferrohsm.core.token.TokenKeys;
 import org.ferrohsm.core.webhook.WebhookRow;
+import org.ferrohsm.crypto.object.KeyState;
 
-/** Applies a file to a token. Any number of processes can do so at once: the transaction plans again, and must get the same text. */
+/** Applies a file or a task to a token. Any number of processes can do so at once: the transaction plans again, and must get the same text. */
 public final class ApplyService {
     /** What the steps are made with. */
     public record Parts(
@@ -71,21 +90,87 @@ public final class ApplyService {
     }
 
     public Outcome apply(Session session, Declaration declaration, Options options) {
-        requireOfficer(session);
-        session.application().caller().requireOfficer("apply a file");
+        requireOperator(session, "apply a file");
+        DeclaredToken file = declared(session, declaration);
+        return run(session, options, new Wish(Optional.of(file), (held, isActive) -> file))
+                .outcome();
+    }
+
+    public TaskOutcome perform(Session session, Task task, Options options) {
+        requireOperator(session, "change people and clients");
+        if (!task.name().isEmpty()
+                && new Holder(Role.SO, task.name()).equals(session.access().holder())
+                && (task.kind() == TaskKind.REMOVE_PERSON || task.kind() == TaskKind.REPLACE_PERSON)) {
+            throw Fault.ARGUMENTS_BAD.because(
+                    "this would remove the PIN that you have logged in with: use another SO PIN");
+        }
+        Optional<DeclaredToken> addition;
+        try {
+            addition = task.addition().map(declaration -> declared(session, declaration));
+        } catch (HsmException e) {
+            throw e.fault().because(WrongLine.why(e), e);
+        }
+        RequesterId requester = Gate.requester(session).id();
+        return run(
+                session,
+                new Options(
+                        options.mode(),
+                        false,
+                        options.again(),
+                        Optional.empty(),
+                        options.defaultAccount(),
+                        options.keys()),
+                new Wish(addition, (held, isActive) -> {
+                    TaskDraft draft = new TaskDraft(task, held, requester);
+                    switch (task.kind()) {
+                        case ADD_PERSON, REMOVE_PERSON, REPLACE_PERSON -> new PersonTasks(draft).edit(addition);
+                        case ADD_PROJECT ->
+                            new ClientTasks(draft)
+                                    .addProject(addition.orElseThrow(() ->
+                                            Fault.ARGUMENTS_BAD.because("the task does not declare the project")));
+                        case REMOVE_PROJECT -> new ClientTasks(draft).removeProject(isActive);
+                        case RENEW -> new ClientTasks(draft).renew();
+                    }
+                    return draft.token;
+                }));
+    }
+
+    public Contents contents(Session session) {
+        requireOperator(session, "export a token's files");
+        TokenKeys keys = session.access().keys();
+        Set<String> seen = changes.read(keys, Changes.State::seen);
+        try (UserView user = userView(session)) {
+            TokenContents contents = new TokenContents(
+                    new KeyLookup(parts.named(), user.session()), label -> seen.contains(Kind.KEY + " " + label));
+            String profile = parts.slots().profile(session.slot()).toString();
+            return changes.read(keys, state -> contents.read(state, profile));
+        }
+    }
+
+    /**
+     * What a caller wants.
+     *
+     * @param file names keys that must be read, besides those of the token's clients
+     * @param token gives the token that is wanted, from what it has and from which of its keys are active
+     */
+    private record Wish(Optional<DeclaredToken> file, BiFunction<TokenState, Predicate<String>, DeclaredToken> token) {}
+
+    private TaskOutcome run(Session session, Options options, Wish wish) {
         Stream.concat(options.account().stream(), Stream.of(options.defaultAccount()))
                 .forEach(Names::requireWord);
-        DeclaredToken file = declared(session, declaration);
-        try (UserView user =
-                new UserView(session, parts.sessions(), parts.named().gate(), parts.random())) {
-            Outcome outcome = NamedKeys.retrying(() -> new Attempt(session, user.session(), file, options).run());
-            if (options.mode() == Mode.APPLY
-                    && (outcome.status() == Status.APPLIED || outcome.status() == Status.UNCHANGED)) {
+        try (UserView user = userView(session)) {
+            TaskOutcome done = NamedKeys.retrying(() -> new Attempt(session, user.session(), wish, options).result());
+            Status status = done.outcome().status();
+            if (options.mode() == Mode.APPLY && (status == Status.APPLIED || status == Status.UNCHANGED)) {
                 // Also when nothing has changed, since an earlier run may have failed here.
                 session.access().saving().requireAllSaved(session.access().token());
             }
-            return outcome;
+            return done;
         }
+    }
+
+    private UserView userView(Session officer) {
+        return new UserView(officer, parts.sessions(), parts.named().gate(), parts.random());
     }
 
     private DeclaredToken declared(Session session, Declaration declaration) {
@@ -116,7 +201,7 @@ public final class ApplyService {
     private final class Attempt {
         private final Session officer;
         private final Session user;
-        private final DeclaredToken file;
+        private final Wish wish;
         private final Options options;
         private final TokenKeys keys;
         private final Requester requester;
@@ -125,24 +210,64 @@ public final class ApplyService {
         private List<ByteBuffer> claims = List.of();
 
         private final Map<String, NamedKey> named = new TreeMap<>();
+        private final Set<String> active = new HashSet<>();
+        private final Set<Holder> pins;
+        private List<ApiToken> apiTokens = List.of();
 
-        Attempt(Session officer, Session user, DeclaredToken file, Options options) {
+        Attempt(Session officer, Session user, Wish wish, Options options) {
             this.officer = officer;
             this.user = user;
-            this.file = file;
+            this.wish = wish;
             this.options = options;
             this.keys = officer.access().keys();
             this.requester = Gate.requester(officer);
             // Keys are read outside any transaction. The count shows whether another change has come in since.
-            this.count = changes.read(keys, Changes.State::count);
-            file.all(Kind.KEY).keySet().forEach(label -> named.put(label, NamedKey.read(user.access(), label)));
+            List<Client> clients =
+                    new ArrayList<>(wish.file().map(DeclaredToken::clients).orElse(List.of()));
+            this.count = changes.read(keys, state -> {
+                Clients.list(state.rows()).forEach(info -> clients.add(info.client()));
+                return state.count();
+            });
+            this.pins = parts.sessions().users(officer).keySet();
+            wish.file()
+                    .map(DeclaredToken::keys)
+                    .orElse(Set.of())
+                    .forEach(label -> named.put(label, NamedKey.read(user.access(), label)));
+            clients.stream()
+                    .flatMap(client -> client.keys().stream())
+                    .filter(KeyKinds::isLabel)
+                    .distinct()
+                    .forEach(this::readForClient);
+        }
+
+        /** A damaged key that only a client names must not hold up the change. */
+        private void readForClient(String label) {
+            NamedKey key = Objects.requireNonNullElseGet(named.get(label), () -> NamedKey.read(user.access(), label));
+            if (key.damage().isEmpty()) {
+                named.put(label, key);
+                key.current()
+                        .filter(version -> new KeyLookup(parts.named(), user).state(version.key()) == KeyState.ACTIVE)
+                        .ifPresent(version -> active.add(label));
+            }
+        }
+
+        TaskOutcome result() {
+            Outcome outcome = run();
+            List<String> recipients = outcome.text().map(ChangeText::decode).stream()
+                    .flatMap(change -> change.items().stream())
+                    .filter(ApiTokenItem::is)
+                    .map(ApiTokenItem::client)
+                    .toList();
+            return new TaskOutcome(outcome, recipients, apiTokens);
         }
 
         private Plan plan(Changes.State state) {
             if (state.count() != count) {
                 throw NamedKeys.conflict();
             }
-            Plan plan = new Plan(file, TokenState.of(state, named.values()), options);
+            TokenState held = TokenState.of(state, named.values());
+            held.pins.addAll(pins);
+            Plan plan = new Plan(wish.token().apply(held, active::contains), held, options);
             if (state.isRestored()) {
                 plan.held
                         .all(Kind.WEBHOOK)
@@ -156,7 +281,7 @@ public final class ApplyService {
             return plan;
         }
 
-        Outcome run() {
+        private Outcome run() {
             Plan plan = changes.read(keys, this::plan);
             if (!plan.isComplete || !plan.change().hasSteps()) {
                 return options.mode() == Mode.APPLY
@@ -188,6 +313,7 @@ public final class ApplyService {
                 Outcome outcome = commit(plan, grants, Optional.of(steps));
                 if (outcome.status() == Status.APPLIED) {
                     steps.complete();
+                    apiTokens = steps.apiTokens();
                 }
                 return outcome;
             }
@@ -289,6 +415,11 @@ public final class ApplyService {
             throw caller.refuse(
                     "has a credential file that names another JWT identity than the approved one: run `ferrohsm apply` to restore it");
         }
+    }
+
+    private static void requireOperator(Session session, String what) {
+        requireOfficer(session);
+        session.application().caller().requireOfficer(what);
     }
 
     private static void requireOfficer(Session session) {

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.governance.change.GovernanceFields;
 import org.ferrohsm.core.governance.change.Kind;
@@ -20,7 +21,7 @@ import org.ferrohsm.core.governance.module.ModuleCode;
 import org.ferrohsm.core.governance.module.Sandbox;
 import org.ferrohsm.platform.Locations;
 
-/** What the file says about one token. */
+/** What the file says about one token, or what a task makes of the token's present state. */
 public final class DeclaredToken {
     final SourceLine line;
     final String serviceUrl;
@@ -33,6 +34,9 @@ public final class DeclaredToken {
 
     /** The code of the policy's modules. The policy has their digests, so they are not in the items. */
     final List<ModuleCode> modules = new ArrayList<>();
+
+    /** Empty for a file. */
+    Optional<TaskSteps> task = Optional.empty();
 
     private final String label;
     private final Optional<String> profile;
@@ -68,6 +72,13 @@ public final class DeclaredToken {
 
     public Set<String> people() {
         return Set.copyOf(people.keySet());
+    }
+
+    /** The groups of its people. */
+    public Set<String> groups() {
+        return people.values().stream()
+                .flatMap(person -> person.fields().list("groups").stream())
+                .collect(Collectors.toSet());
     }
 
     public List<Client> clients() {

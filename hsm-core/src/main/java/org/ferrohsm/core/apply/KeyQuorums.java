@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.admin.KeySpec;
 import org.ferrohsm.core.ck.Cko;
@@ -19,10 +20,18 @@ import org.ferrohsm.core.governance.policy.ApprovalTerms;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.KeyFacts;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
+import org.ferrohsm.core.text.Glob;
 
-/** Refuses a file under which the use of one of its keys could never be approved, although each rule has enough people. */
+/** Compares the keys and clients of a plan with its policy: which uses could never be approved, need no approval, or are always denied. */
 record KeyQuorums(Plan plan, PolicyDocument policy) {
+    private static final int MOST_USELESS = 10;
+
+    /** Refuses a change after which the use of one of its keys could never be approved, although each rule has enough people. */
     void check() {
+        if (plan.file.task.isPresent()) {
+            plan.after(Kind.KEY).forEach((label, key) -> check(facts(key, label), SourceLine.NONE));
+            return;
+        }
         plan.file
                 .all(Kind.KEY)
                 .forEach((label, declared) -> plan.after(Kind.KEY, label)
@@ -43,6 +52,29 @@ record KeyQuorums(Plan plan, PolicyDocument policy) {
                                     "the key " + KeyWording.quoted(label) + " can " + use + " WITHOUT approval")));
         }
         return clauses;
+    }
+
+    /** A clause for each right that a client has for a key, and that the policy never lets it use. */
+    List<String> uselessRights() {
+        Map<String, Fields> keys = plan.after(Kind.KEY);
+        return plan.after(Kind.CLIENT).entrySet().stream()
+                .flatMap(client -> keys.entrySet().stream()
+                        .filter(key -> Glob.matchesAny(client.getValue().list("keys"), key.getKey()))
+                        .flatMap(
+                                key -> uselessRights(client.getKey(), client.getValue(), key.getKey(), key.getValue())))
+                .limit(MOST_USELESS)
+                .toList();
+    }
+
+    /** Only a key's own usage counts, since no rule is the reason why a key that signs cannot decrypt. */
+    private Stream<String> uselessRights(String name, Fields client, String label, Fields key) {
+        return client.list("allow").stream()
+                .filter(key.list("usage")::contains)
+                .flatMap(right -> GovernedOperation.named(right).stream())
+                .flatMap(use ->
+                        policy.bars(RequesterId.ofClient(name, client.list("owners")), use, facts(key, label)).stream()
+                                .map(why -> "the client " + name + " cannot " + use + " with the key "
+                                        + KeyWording.quoted(label) + ", because " + why));
     }
 
     private void check(KeyFacts key, SourceLine line) {
@@ -82,8 +114,10 @@ record KeyQuorums(Plan plan, PolicyDocument policy) {
     }
 
     /** What rules see of the object that holds the secret. */
-    private static KeyFacts facts(Fields key, String label) {
-        boolean isSecret = KeySpec.parse(key.text("type")).type().isSecret();
+    static KeyFacts facts(Fields key, String label) {
+        boolean isSecret = KeySpec.find(key.text("type"))
+                .filter(spec -> spec.type().isSecret())
+                .isPresent();
         return new KeyFacts(Set.copyOf(key.list("tags")), isSecret ? Cko.CKO_SECRET_KEY : Cko.CKO_PRIVATE_KEY, label);
     }
 }

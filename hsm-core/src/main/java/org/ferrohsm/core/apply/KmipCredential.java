@@ -37,6 +37,16 @@ final class KmipCredential {
         return item.split(SEPARATOR, -1)[0];
     }
 
+    /** Whether a file names a certificate that is enrolled already, by its fingerprint. */
+    static boolean isFingerprint(String reference) {
+        return reference.matches("sha256:[0-9a-f]{64}");
+    }
+
+    /** Its end is not known until the file is compared with the token. */
+    static void declareEnrolled(DeclaredToken token, String client, String fingerprint, SourceLine line) {
+        token.all(Kind.CREDENTIAL).put(client + "/" + fingerprint, new Declared(Fields.NONE, line));
+    }
+
     static void declare(DeclaredToken token, String client, String reference, byte[] file, SourceLine line) {
         try {
             X509Certificate certificate = KmipFile.leaf(PemBlock.certificates(file), reference);

@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,12 +55,37 @@ final class PeoplePlan {
                     .get(() -> others.plus(approver));
         }
         People enrolled = after;
+        if (file.task.isEmpty()) {
+            People.groupsByPerson(held.people.all()).keySet().stream()
+                    .filter(person -> enrolled.all().stream()
+                            .noneMatch(key -> key.person().equals(person)))
+                    .sorted()
+                    .forEach(this::noteRemains);
+        }
         file.people.forEach((person, declared) -> {
             requireKnownGroups(person, declared);
             findMissing(person, declared, enrolled);
         });
         policy.ifPresent(
                 document -> document.quorums().forEach((quorum, passkeys) -> check(quorum, passkeys, enrolled)));
+    }
+
+    /** A file removes only a person's keys. */
+    private void noteRemains(String person) {
+        List<String> remains = Stream.concat(
+                        held.pinsOf(person).stream().limit(1).map(role -> "a PIN of their own"),
+                        held.ownedBy(person).stream()
+                                .filter(client -> Optional.ofNullable(
+                                                file.all(Kind.CLIENT).get(client))
+                                        .map(declared ->
+                                                declared.fields().list("owners").contains(person))
+                                        .orElse(!plan.options.prune()))
+                                .map(client -> "the client " + client))
+                .toList();
+        if (!remains.isEmpty()) {
+            plan.notes.add("Warning: " + person + " keeps " + String.join(" and ", remains)
+                    + ". `ferrohsm person remove " + person + "` takes all that a person has.");
+        }
     }
 
     /** A key that somebody has replaced by hand may have been stolen, so it is held back like one that was removed. */
@@ -131,11 +155,7 @@ final class PeoplePlan {
         if (policy.isEmpty()) {
             return;
         }
-        Set<String> known = new TreeSet<>();
-        policy.get()
-                .quorums()
-                .keySet()
-                .forEach(quorum -> known.addAll(quorum.counts().keySet()));
+        Set<String> known = policy.get().groups();
         Set<String> enrolled = People.groupsByPerson(held.people.all()).getOrDefault(person, Set.of());
         for (String group : declared.fields().list("groups")) {
             if (!known.contains(group) && !enrolled.contains(group)) {

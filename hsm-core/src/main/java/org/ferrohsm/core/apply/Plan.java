@@ -64,6 +64,9 @@ public final class Plan {
     /** Which keys clients can fetch because of a new owner. */
     private final List<String> gainedFetches = new ArrayList<>();
 
+    /** Which rights of clients the policy does not let them use. */
+    private final List<String> uselessRights = new ArrayList<>();
+
     /** On a new policy. Once it is in force, the verdict on its keys says the same. */
     private final List<String> warnings = new ArrayList<>();
 
@@ -86,6 +89,17 @@ public final class Plan {
                     .filter(name -> !file.all(kind).containsKey(name))
                     .forEach(name -> unwanted(kind, name));
         }
+        file.task.ifPresent(task -> {
+            task.items().forEach(item -> items.put(item.title(), item));
+            notes.addAll(task.notes());
+            // An older file must not bring back what a task has removed, or what was held back before it.
+            seen.addAll(held.seen);
+            made.addAll(task.remembered());
+            // Otherwise a person's replacement would take two rounds of votes.
+            isComplete &= missing.isEmpty();
+        });
+        policy.ifPresent(document -> uselessRights.addAll(new KeyQuorums(this, document).uselessRights()));
+        uselessRights.forEach(clause -> notes.add("Warning: " + clause + "."));
         boolean isFirst = held.policy.isEmpty() && policy.isPresent();
         change = new ChangeText(
                 items.values().stream().filter(item -> isFirst || item.isStep()).toList());
@@ -127,7 +141,7 @@ public final class Plan {
         return plan.outcome(plan.isComplete ? Status.PLANNED : Status.INCOMPLETE, Optional.empty());
     }
 
-    /** Which keys clients gain, which work without approval, and which clients lose. Losses come last, so that they push nothing out of a request. */
+    /** Which keys clients gain, which work without approval, and which clients lose or cannot use. Losses come last, so that they push nothing out of a request. */
     List<String> remarks() {
         List<String> unguarded = policy.map(document -> new KeyQuorums(this, document).unguarded())
                 .orElse(List.of());
@@ -136,7 +150,7 @@ public final class Plan {
         if (unguarded.size() > MOST_UNGUARDED) {
             first.add((unguarded.size() - MOST_UNGUARDED) + " more keys work WITHOUT approval");
         }
-        return Stream.of(gainedFetches, first, lostFetches)
+        return Stream.of(gainedFetches, first, lostFetches, uselessRights)
                 .flatMap(List::stream)
                 .toList();
     }
@@ -170,6 +184,16 @@ public final class Plan {
                 .toList();
     }
 
+    /** All items of a kind after the change. Of the keys, it has those that were read. */
+    Map<String, Fields> after(Kind kind) {
+        Map<String, Fields> after = new TreeMap<>(held.all(kind));
+        items.values().stream()
+                .filter(item -> item.kind() == kind)
+                .forEach(item -> after.compute(
+                        item.name(), (name, before) -> item.after().orElse(null)));
+        return after;
+    }
+
     /** An item after the change. */
     Optional<Fields> after(Kind kind, String name) {
         return Optional.ofNullable(items.get(kind + " " + name)).flatMap(Item::after);
@@ -189,7 +213,7 @@ public final class Plan {
 
     /** Whether something that is missing was there before. A repeat must not undo an emergency measure. */
     boolean isHeldBack(String title) {
-        if (options.again() || !held.seen.contains(title)) {
+        if (options.again() || file.task.isPresent() || !held.seen.contains(title)) {
             return false;
         }
         seen.add(title);
@@ -211,7 +235,8 @@ public final class Plan {
             return;
         }
         boolean isRevoked = kind == Kind.CREDENTIAL && losesCredentials(KmipCredential.clientOf(name));
-        if ((options.prune() && kind != Kind.ISSUER) || isRevoked) {
+        // A task starts from all that the token has, so it has taken out what is missing.
+        if (((options.prune() || file.task.isPresent()) && kind != Kind.ISSUER) || isRevoked) {
             put(kind, name, Optional.empty());
             return;
         }
@@ -262,7 +287,14 @@ public final class Plan {
         Fields before = held.get(Kind.KEY, label).orElse(null);
         KeyType type = KeySpec.parse(declared.fields().text("type")).type();
         Fields usual = Fields.NONE.with("usage", type.uses().get(0).toString());
-        Fields after = (before == null ? usual : before).with(declared.fields());
+        Fields after = (before == null ? usual : before).with(declared.fields().without("existing-types"));
+        if (before != null
+                && !before.list("type").equals(after.list("type"))
+                && declared.fields().list("existing-types").contains(before.text("type"))) {
+            notes.add("The key " + label + " exists, and keeps the type " + before.text("type")
+                    + ". A new one would have " + after.text("type") + ".");
+            after = after.with("type", before.list("type"));
+        }
         for (String field : List.of("type", "usage")) {
             if (before != null && !before.list(field).equals(after.list(field))) {
                 throw declared.line()
@@ -300,8 +332,10 @@ public final class Plan {
     }
 
     private void planClient(String name, Declared declared) {
+        List<String> earlier = held.get(Kind.CLIENT, name).orElse(Fields.NONE).list("issuers");
         for (String issuer : declared.fields().list("issuers")) {
             if (!file.all(Kind.ISSUER).containsKey(issuer)
+                    && !earlier.contains(issuer)
                     && held.get(Kind.ISSUER, issuer).isEmpty()) {
                 throw declared.line().wrong("there is no issuer " + issuer + ", in the file or in the token");
             }
@@ -310,14 +344,21 @@ public final class Plan {
                 .filter(before -> !losesCredentials(name))
                 .map(before -> before.list("credentials"))
                 .orElse(List.of());
-        Fields client = declared.fields().with("credentials", credentials).with("evidence", evidence(name));
+        Fields client = wanted(name, declared).with("credentials", credentials).with("evidence", evidence(name));
+        Set<String> renewals = file.task.map(TaskSteps::renewals).orElse(held.due);
         if (want(Kind.CLIENT, name, client)) {
             file.all(Kind.CREDENTIAL).forEach((item, credential) -> {
                 if (KmipCredential.clientOf(item).equals(name)) {
-                    planCredential(item, credential, !held.due.contains(item) && !losesCredentials(name));
+                    planCredential(item, credential, !renewals.contains(item) && !losesCredentials(name));
                 }
             });
         }
+    }
+
+    private Fields wanted(String client, Declared declared) {
+        return SignInCredential.isImplied(client, declared.fields())
+                ? SignInCredential.withOwner(this, declared.fields())
+                : declared.fields();
     }
 
     /** A certificate that has expired can have no credential, and must not hold up the rest of the file. */
@@ -335,13 +376,22 @@ public final class Plan {
     }
 
     private void planCredential(String name, Declared declared, boolean canStay) {
-        Optional<Instant> expired = KmipCredential.end(name, declared.fields()).filter(end -> !end.isAfter(held.now));
+        Optional<Fields> before = held.get(Kind.CREDENTIAL, name);
+        boolean isByFingerprint = declared.fields().equals(Fields.NONE);
+        if (isByFingerprint && before.isEmpty()) {
+            if (!isHeldBack(Kind.CREDENTIAL + " " + name)) {
+                throw declared.line()
+                        .wrong("the token has no credential " + name + ": name the certificate's file instead");
+            }
+            return;
+        }
+        Fields wanted = isByFingerprint ? before.orElseThrow().without("id") : declared.fields();
+        Optional<Instant> expired = KmipCredential.end(name, wanted).filter(end -> !end.isAfter(held.now));
         if (expired.isPresent()) {
             skipExpired(name, expired.get());
             return;
         }
-        Optional<Fields> before = held.get(Kind.CREDENTIAL, name);
-        Fields after = declared.fields().with("account", account(before));
+        Fields after = wanted.with("account", account(before));
         // Without an id, it stands for a new credential.
         want(
                 Kind.CREDENTIAL,
@@ -358,8 +408,23 @@ public final class Plan {
 
     private void planWebhook(String name, Declared declared) {
         Optional<Fields> before = held.get(Kind.WEBHOOK, name);
+        if (declared.fields().list("address").isEmpty()) {
+            keepWebhook(name, declared, before);
+            return;
+        }
         boolean staysByHand = options.account().isEmpty() && before.equals(Optional.of(declared.fields()));
         want(Kind.WEBHOOK, name, declared.fields().with("account", staysByHand ? "" : account(before)));
+    }
+
+    /** Without its address, a webhook can only stay as it is. */
+    private void keepWebhook(String name, Declared declared, Optional<Fields> before) {
+        Optional<Fields> same = before.filter(old -> old.equals(old.with(declared.fields()))
+                && options.account().stream().allMatch(old.text("account")::equals));
+        if (same.isPresent()) {
+            want(Kind.WEBHOOK, name, same.get());
+        } else if (before.isPresent() || !isHeldBack(Kind.WEBHOOK + " " + name)) {
+            throw declared.line().wrong("the webhook " + name + " needs a \"url\" to be added or changed");
+        }
     }
 
     /** Who gets the service's file. */
@@ -377,7 +442,7 @@ public final class Plan {
                         .filter(before -> !Clients.keepsCredentials(
                                 ItemFields.client(client, before),
                                 hasEvidence,
-                                ItemFields.client(client, declared.fields()),
+                                ItemFields.client(client, wanted(client, declared)),
                                 hasEvidence))
                         .isPresent();
     }

@@ -3,9 +3,11 @@
 package org.ferrohsm.core.apply;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.ferrohsm.audit.cbor.CborWriter;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.cbor.RowFields;
@@ -17,6 +19,7 @@ import org.ferrohsm.core.governance.Changes;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.change.Fields;
 import org.ferrohsm.core.governance.change.Kind;
+import org.ferrohsm.core.governance.people.Approver;
 import org.ferrohsm.core.token.PrivateRows;
 
 /** The client and the credential that a file implies if it allows a person to suspend keys (ADR 72). */
@@ -29,7 +32,7 @@ final class SignInCredential {
 
     private SignInCredential() {}
 
-    /** A client needs an owner, and gets the first of those people. */
+    /** A client needs an owner, and gets the first of those people. {@link #withOwner} may choose another. */
     static void declare(DeclaredToken token) {
         token.people.entrySet().stream()
                 .filter(person -> person.getValue().fields().list("allow").contains(Right.SUSPEND.toString()))
@@ -38,7 +41,7 @@ final class SignInCredential {
                         declare(token, person.getKey(), person.getValue().line()));
     }
 
-    private static void declare(DeclaredToken token, String owner, SourceLine line) {
+    static void declare(DeclaredToken token, String owner, SourceLine line) {
         Declared taken =
                 token.all(Kind.CLIENT).put(SignInFile.CLIENT, new Declared(Fields.NONE.with("owners", owner), line));
         if (taken != null) {
@@ -47,6 +50,33 @@ final class SignInCredential {
                             + " for people who can suspend keys: choose another name");
         }
         token.all(Kind.CREDENTIAL).put(SignInFile.CLIENT, new Declared(PURPOSE, line));
+    }
+
+    /** Whether a client is this one, and not one with rights that somebody has given the same name. */
+    static boolean isImplied(String name, Fields client) {
+        return name.equals(SignInFile.CLIENT) && client.list("allow").isEmpty();
+    }
+
+    /** The persons who may suspend keys, in the order of their names. */
+    static List<String> people(Collection<Approver> approvers) {
+        return approvers.stream()
+                .filter(key -> key.allow().contains(Right.SUSPEND.toString()))
+                .map(Approver::person)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** The client with an owner who may suspend keys after the change. The present owner stays, since another needs a new credential. */
+    static Fields withOwner(Plan plan, Fields client) {
+        List<String> people = people(plan.approvers());
+        return plan.held
+                .get(Kind.CLIENT, SignInFile.CLIENT)
+                .flatMap(held -> Stream.concat(held.list("owners").stream(), people.stream())
+                        .filter(people::contains)
+                        .findFirst())
+                .map(owner -> client.with("owners", owner))
+                .orElse(client);
     }
 
     static boolean isMeant(Fields credential) {

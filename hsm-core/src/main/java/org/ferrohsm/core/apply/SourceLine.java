@@ -10,8 +10,13 @@ import org.ferrohsm.core.named.NamedKeys;
 
 /** A line of the file, for errors that only show once the file is compared with the token. */
 record SourceLine(String file, int line) {
+    /** For what a task asks for, since its user has seen no file. */
+    static final SourceLine NONE = new SourceLine("", 0);
+
     HsmException wrong(String why) {
-        return WrongLine.refusal("the file " + file + " cannot be applied", line, why);
+        return equals(NONE)
+                ? Fault.ARGUMENTS_BAD.because(why)
+                : WrongLine.refusal("the file " + file + " cannot be applied", line, why);
     }
 
     /** Runs a check that knows nothing of the file, and adds the line to its refusal. */

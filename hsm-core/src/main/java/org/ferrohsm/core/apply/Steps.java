@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,8 +16,10 @@ import java.util.function.Function;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.access.Callers;
 import org.ferrohsm.core.access.Clients;
+import org.ferrohsm.core.admin.ChangeOperations.ApiToken;
 import org.ferrohsm.core.admin.ChangeOperations.JwtIdentity;
 import org.ferrohsm.core.admin.ClientOperations.Client;
+import org.ferrohsm.core.admin.KeyOperations.Transition;
 import org.ferrohsm.core.admin.KeySpec;
 import org.ferrohsm.core.admin.KeyUsage;
 import org.ferrohsm.core.admin.NamedChange;
@@ -24,6 +27,7 @@ import org.ferrohsm.core.admin.WebhookFile;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.Changes;
+import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.change.ChangeText;
@@ -43,13 +47,15 @@ import org.ferrohsm.core.named.KeyChange;
 import org.ferrohsm.core.named.NamedKey;
 import org.ferrohsm.core.named.Version;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.core.token.Holder;
 import org.ferrohsm.core.token.PrivateRows;
+import org.ferrohsm.core.token.Role;
 import org.ferrohsm.core.webhook.WebhookRow;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.PolicyTags;
 
 /**
- * The steps of a change that are about keys, clients, issuers and webhooks. They are made from the change's text, which approvers
+ * The steps of a change that are about keys, clients, issuers, webhooks and PINs. They are made from the change's text, which approvers
  * have read. Keys and secrets are generated before the transaction, which would otherwise hold up the store.
  */
 final class Steps implements Consumer<Changes.Writer>, AutoCloseable {
@@ -59,6 +65,7 @@ final class Steps implements Consumer<Changes.Writer>, AutoCloseable {
     private final Session officer;
     private final PrivateRows sealer;
     private final List<Consumer<Changes.Writer>> writes = new ArrayList<>();
+    private final List<ApiToken> apiTokens = new ArrayList<>();
     private final List<KeyChange> keys = new ArrayList<>();
 
     Steps(ApplyService.Parts parts, Session officer) {
@@ -71,14 +78,14 @@ final class Steps implements Consumer<Changes.Writer>, AutoCloseable {
     void prepare(Plan plan, Session user, Map<String, NamedKey> named) {
         ChangeText change = ChangeText.decode(plan.change().encode());
         for (Item item : change.items()) {
-            if (item.kind() == Kind.KEY && item.before().isPresent()) {
+            if (item.kind() == Kind.KEY && item.before().isPresent() && !isSuspension(item)) {
                 lineOf(item, plan)
                         .check(() -> requireAllShown(item, plan, user, Objects.requireNonNull(named.get(item.name()))));
             }
         }
         // Two clients can swap their JWTs, so the identities that end do so before any is taken.
         change.steps(Kind.CREDENTIAL).stream()
-                .filter(step -> !isRenewal(step))
+                .filter(step -> !isRenewal(step) && !ApiTokenItem.is(step))
                 .forEach(step -> writes.add(writer -> revoke(writer, step)));
         // Removals come first, to make room.
         List<Item> steps = change.items().stream()
@@ -94,9 +101,10 @@ final class Steps implements Consumer<Changes.Writer>, AutoCloseable {
                 case APPROVER -> writer -> {};
                 case KEY -> key(step, user, Objects.requireNonNull(named.get(step.name())));
                 case CLIENT -> client(step);
-                case CREDENTIAL -> credential(step, change);
+                case CREDENTIAL -> ApiTokenItem.is(step) ? apiToken(step) : credential(step, change);
                 case ISSUER -> issuer(step);
                 case WEBHOOK -> webhook(step, plan);
+                case PIN -> pins(step);
             });
             writes.add(writer -> line.check(() -> write.accept(writer)));
         }
@@ -152,6 +160,7 @@ final class Steps implements Consumer<Changes.Writer>, AutoCloseable {
 
     private Consumer<Changes.Writer> key(Item step, Session user, NamedKey key) {
         Fields after = step.after().orElseThrow();
+        NamedChange.Target target = NamedChange.Target.named(step.name());
         Change change = step.before().isEmpty()
                 ? KeyKinds.generation(
                         step.name(),
@@ -161,10 +170,38 @@ final class Steps implements Consumer<Changes.Writer>, AutoCloseable {
                         Template.builder(),
                         Template.builder())
                 : Change.of(
-                        NamedChange.retag(NamedChange.Target.named(step.name()), String.join(",", after.list("tags"))));
+                        isSuspension(step)
+                                ? NamedChange.move(target, Transition.SUSPEND)
+                                : NamedChange.retag(target, String.join(",", after.list("tags"))));
         KeyChange prepared = parts.named().prepare(user, Authority.CHANGE, key, change, "");
         keys.add(prepared);
         return writer -> writer.run(prepared.work());
+    }
+
+    private static boolean isSuspension(Item key) {
+        return !key.after().orElseThrow().list("state").isEmpty();
+    }
+
+    private Consumer<Changes.Writer> pins(Item step) {
+        List<Governance.Work> removals = step.before().orElseThrow().list("roles").stream()
+                .map(role -> Holder.named(Role.valueOf(role.toUpperCase(Locale.ROOT)), step.name()))
+                .map(holder -> parts.sessions().removalOfUser(officer, holder))
+                .toList();
+        return writer -> removals.forEach(writer::run);
+    }
+
+    private Consumer<Changes.Writer> apiToken(Item step) {
+        String client = ApiTokenItem.client(step);
+        Clients.Prepared made = parts.clients().prepareApiToken(officer, client, ApiTokenItem.days(step));
+        apiTokens.add(new ApiToken(
+                client, made.credential().secret(), made.credential().info().expires()));
+        return writer -> writer.put(
+                AuditAction.CLIENT_CHANGE, made.store().apply(writer.state().rows()));
+    }
+
+    /** They are valid only once the change is committed. */
+    List<ApiToken> apiTokens() {
+        return apiTokens;
     }
 
     private Consumer<Changes.Writer> client(Item step) {

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.ferrohsm.core.access.Clients;
 import org.ferrohsm.core.access.Enrolments;
 import org.ferrohsm.core.admin.ClientOperations.ClientInfo;
@@ -34,11 +35,13 @@ import org.ferrohsm.core.governance.people.People;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.issuer.Issuers;
 import org.ferrohsm.core.named.NamedKey;
+import org.ferrohsm.core.token.Holder;
+import org.ferrohsm.core.token.Role;
 import org.ferrohsm.core.webhook.WebhookRow;
 
-/** What a token has at one moment, as items. Of its keys, only those that the file names are read. */
+/** What a token has at one moment, as items. Of its keys, only those that the file or a client names are read. */
 final class TokenState {
-    private static final Duration RENEW_BEFORE = Duration.ofDays(30);
+    static final Duration RENEW_BEFORE = Duration.ofDays(30);
 
     final Optional<PolicyDocument> policy;
     final People people;
@@ -51,6 +54,12 @@ final class TokenState {
 
     /** The labels that are taken, but not by a key in use, each with the reason. */
     final Map<String, String> obstacles = new HashMap<>();
+
+    /** For each client, the credentials that no file can declare. */
+    final Map<String, List<CredentialInfo>> otherCredentials = new HashMap<>();
+
+    /** Who has a PIN under their own name. */
+    final Set<Holder> pins = new TreeSet<>();
 
     /** What the clock shows. */
     final Instant now;
@@ -93,6 +102,23 @@ final class TokenState {
         return Optional.ofNullable(all(kind).get(name));
     }
 
+    /** The clients that a person owns, apart from the service's own. */
+    List<String> ownedBy(String person) {
+        return all(Kind.CLIENT).entrySet().stream()
+                .filter(client -> client.getValue().list("owners").contains(person)
+                        && !SignInCredential.isImplied(client.getKey(), client.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** The roles in which a person has a PIN under their own name. */
+    List<Role> pinsOf(String person) {
+        return pins.stream()
+                .filter(holder -> holder.name().equals(person))
+                .map(Holder::role)
+                .toList();
+    }
+
     private void add(NamedKey key) {
         if (key.damage().isPresent()) {
             throw key.damage().get();
@@ -114,14 +140,15 @@ final class TokenState {
         String name = info.client().name();
         Optional<IdentityRow> approved = IdentityRow.find(rows, name);
         List<String> own = approved.map(IdentityRow::credentials).orElseGet(() -> SignInCredential.ids(rows, name));
-        List<String> others = new ArrayList<>();
+        List<CredentialInfo> others = new ArrayList<>();
+        otherCredentials.put(name, others);
         for (CredentialInfo credential : info.credentials()) {
             int age = own.indexOf(credential.id());
             Optional<String> kmip = KmipCredential.nameOf(rows, name, credential);
             if (kmip.isPresent()) {
                 all(Kind.CREDENTIAL).put(kmip.get(), KmipCredential.fieldsOf(credential));
             } else if (age < 0) {
-                others.add(credential.id());
+                others.add(credential);
             } else if (age == 0) {
                 all(Kind.CREDENTIAL)
                         .put(
@@ -139,7 +166,9 @@ final class TokenState {
                 .put(
                         name,
                         ItemFields.of(info.client())
-                                .withSet("credentials", others)
+                                .withSet(
+                                        "credentials",
+                                        others.stream().map(CredentialInfo::id).toList())
                                 .withSet("evidence", Enrolments.describe(rows, name)));
     }
 
@@ -161,9 +190,11 @@ final class TokenState {
                 .put(issuer.settings().name(), ItemFields.of(issuer.settings()).withSet("other-keys", others));
     }
 
-    /** Whether a change that was planned earlier starts from something else. Keys are left out, since not all have been read. */
+    /** Whether a change that was planned earlier starts from something else. Keys and PINs are left out, since not all have been read. */
     boolean outdates(ChangeText change) {
         return change.items().stream()
-                .anyMatch(item -> item.kind() != Kind.KEY && !item.before().equals(get(item.kind(), item.name())));
+                .anyMatch(item -> item.kind() != Kind.KEY
+                        && item.kind() != Kind.PIN
+                        && !item.before().equals(get(item.kind(), item.name())));
     }
 }

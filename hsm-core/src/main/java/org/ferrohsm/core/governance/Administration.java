@@ -119,9 +119,9 @@ public final class Administration {
                 .anyMatch(inForce -> inForce.policy().administersEverything());
     }
 
-    /** Refuses a policy that is not newer than the one in force, or has an older format. */
+    /** Refuses a policy that is not newer than the one in force, or goes back to format 1. */
     public static void requireNewer(PolicyDocument policy, PolicyDocument activePolicy) {
-        if (policy.format() < activePolicy.format()) {
+        if (activePolicy.administersEverything() && !policy.administersEverything()) {
             throw Fault.ARGUMENTS_BAD.because("the policy in force has \"ferrohsm-policy\": " + activePolicy.format()
                     + ", and a token never goes back to " + policy.format()
                     + ": convert the file with `ferrohsm policy upgrade FILE`");

@@ -81,6 +81,11 @@ public final class Changes {
             return Governance.people(rows.tx(), rows.state());
         }
 
+        /** The modules of the policy in force. */
+        public List<ModuleCode> modules() {
+            return Modules.all(rows.tx(), rows.state());
+        }
+
         /** Whether the token was restored from a backup, and that still waits for its review. */
         public boolean isRestored() {
             return governance.requestStore().all(rows.tx(), rows.state()).stream()

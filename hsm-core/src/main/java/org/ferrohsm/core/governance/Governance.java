@@ -16,6 +16,7 @@ import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
@@ -106,9 +107,15 @@ public final class Governance {
 
     /** What is said of an operation now, without doing or recording anything. */
     public Decision decide(ActivePolicy activePolicy, GovernedAction action) {
+        RequesterId requester = action.requester().id();
         Decision decision = activePolicy
                 .policy()
-                .decide(action.asks(), action.mechanism(), action.requester().id(), clock.instant());
+                .decide(
+                        action.asks(),
+                        action.mechanism(),
+                        requester,
+                        group -> activePolicy.people().hasIn(group, requester),
+                        clock.instant());
         if (action.isSplit()) {
             return decision.withAdministration(
                     activePolicy.policy().administration(), "the policy's own quorum decides on splitting a key");

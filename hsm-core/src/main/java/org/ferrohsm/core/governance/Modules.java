@@ -16,6 +16,7 @@ import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.crypto.engine.RunningCall;
 import org.ferrohsm.sandbox.Outcome;
+import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.entry.EntryKind;
 
@@ -72,6 +73,16 @@ public final class Modules implements AutoCloseable {
                 sha256 -> stored.contains(sha256)
                         || given.stream().anyMatch(module -> module.sha256().equals(sha256)),
                 "give its file with --module");
+    }
+
+    static List<ModuleCode> all(StoreReader tx, GovernanceState state) {
+        return stored(state).stream()
+                .sorted()
+                .map(sha256 -> new ModuleCode(
+                        sha256,
+                        state.row(tx, state.entry(EntryKind.POLICY_MODULE, sha256))
+                                .orElseThrow()))
+                .toList();
     }
 
     private static Set<String> stored(GovernanceState state) {

@@ -22,9 +22,14 @@ public final class KeyKinds {
 
     private KeyKinds() {}
 
-    /** Refuses a label that the HTTP service could not name. */
+    /** Whether the HTTP service could name a key with this label. */
+    public static boolean isLabel(String label) {
+        return LABEL.matcher(label).matches();
+    }
+
+    /** Refuses any other label. */
     public static void checkLabel(String label) {
-        if (!LABEL.matcher(label).matches()) {
+        if (!isLabel(label)) {
             throw Fault.ARGUMENTS_BAD.because(
                     "a label can have up to 128 letters, digits, dots, dashes and underscores, and begins with a letter or digit");
         }

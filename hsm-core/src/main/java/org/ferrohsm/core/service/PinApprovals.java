@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.CallBytes;
@@ -127,9 +129,15 @@ public final class PinApprovals {
         if (holder.isNamed() && holder.role() == Role.USER) {
             grants.addAll(ownership.apply(session.access().token(), holder.name()));
         }
-        policy(session).stream()
-                .flatMap(policy -> policy.rules().stream())
-                .filter(rule -> rule.accounts().contains(holder.name()))
+        RequesterId named = RequesterId.ofName(holder.name());
+        Stream.ofNullable(governance.activePolicy(session.access().token()))
+                .flatMap(active -> active.policy().rules().stream()
+                        .filter(rule -> !rule.accounts().isEmpty()
+                                && active.policy()
+                                        .admits(
+                                                rule,
+                                                named,
+                                                group -> active.people().hasIn(group, named))))
                 .forEach(rule -> grants.add(
                         "the rule " + KeyWording.quoted(rule.name()) + " admits " + holder.name() + " by name"));
         return Grants.after(what, grants);

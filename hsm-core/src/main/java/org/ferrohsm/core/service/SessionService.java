@@ -2,18 +2,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.service;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.audit.record.Actor;
 import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.call.SessionInfo;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Cks;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.operation.Operation;
 import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.core.seal.RememberedPins;
@@ -287,6 +291,17 @@ public final class SessionService {
         officersKey(session).close();
         requirePresent(session, holder);
         admin.remove(actor(session), token, holder, approvals.toRemove(session, holder));
+    }
+
+    /** The removal of such a PIN as a step of a change, whose approval covers it. */
+    public Governance.Work removalOfUser(Session session, Holder holder) {
+        TokenDescription token = token(session);
+        officersKey(session).close();
+        return tx -> {
+            List<AuditEvent.Builder> events = new ArrayList<>();
+            admin.remove(actor(session), token, holder, change -> events.add(change.make(tx)));
+            return events;
+        };
     }
 
     /** The named users, with the state of each PIN. */

@@ -92,6 +92,63 @@ public interface ChangeOperations {
             String jwksTokenFile,
             String ca) {}
 
+    /** The everyday tasks (docs/use/everyday.md). */
+    enum TaskKind {
+        ADD_PERSON,
+        REMOVE_PERSON,
+        REPLACE_PERSON,
+        ADD_PROJECT,
+        REMOVE_PROJECT,
+        RENEW
+    }
+
+    /**
+     * A change that starts from what the token has, and needs no file of the whole token.
+     *
+     * @param name the person or the client; for a renewal, empty stands for all clients whose credentials end soon
+     * @param successor who takes over the clients of a person who leaves
+     * @param addition a file with only the new person, or with the new client and its keys
+     * @param keepsKeys whether the keys of a project that is removed stay active
+     * @param days how long new API tokens are valid
+     */
+    record Task(
+            TaskKind kind,
+            String name,
+            Optional<String> successor,
+            Optional<Declaration> addition,
+            boolean keepsKeys,
+            long days) {}
+
+    /** An API token that a task has made. It cannot be shown again. */
+    record ApiToken(String client, String secret, long expires) {
+        @Override
+        public String toString() {
+            return "an API token of " + client;
+        }
+    }
+
+    /**
+     * What a task has found or done.
+     *
+     * @param apiTokensFor the clients that the change gives an API token
+     * @param apiTokens empty unless this call has made the change
+     */
+    record TaskOutcome(Outcome outcome, List<String> apiTokensFor, List<ApiToken> apiTokens) {}
+
+    /** A field of a {@link HeldItem}. */
+    record Field(String name, List<String> values) {}
+
+    /** Something in a token, with the kind, the name and the fields that it has in the text of a change. */
+    record HeldItem(String kind, String name, List<Field> fields) {}
+
+    /**
+     * What a file can declare of a token. It has no secret.
+     *
+     * @param modules those of the policy, by their SHA-256
+     * @param notes what is left out, and why
+     */
+    record Contents(String profile, List<HeldItem> items, List<Attachment> modules, List<String> notes) {}
+
     /**
      * For the daemon's officers: creates a token unless one has this label. It never changes a token that exists.
      *
@@ -109,6 +166,12 @@ public interface ChangeOperations {
 
     /** For an SO who is one of the daemon's officers: applies what the file says about the session's token. */
     Outcome apply(long session, Declaration declaration, Options options);
+
+    /** Like {@link #apply}, for a task. It ignores {@link Options#prune}. */
+    TaskOutcome perform(long session, Task task, Options options);
+
+    /** For an SO who is one of the daemon's officers: what the session's token has. */
+    Contents contents(long session);
 
     /** For the SO: the files of the webhooks, and of the credentials that changes have made. */
     List<ServiceFile> files(long session);

@@ -58,7 +58,7 @@ public record JwtConditions(String subject, List<String> claims) {
     }
 
     /** The patterns by their claims. */
-    SortedMap<String, List<String>> patterns() {
+    public SortedMap<String, List<String>> patterns() {
         SortedMap<String, List<String>> patterns = new TreeMap<>();
         for (String term : claims) {
             String[] parts = term.split("=", 2);

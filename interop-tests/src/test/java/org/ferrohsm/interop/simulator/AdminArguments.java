@@ -190,6 +190,17 @@ final class AdminArguments {
             case "Declaration" ->
                 new ChangeOperations.Declaration(
                         "/declared.json", Tasks.declaration(world, dice).getBytes(UTF_8), List.of(), "");
+            case "Task" ->
+                new ChangeOperations.Task(
+                        dice.pick("kind", List.of(ChangeOperations.TaskKind.values())),
+                        dice.word("name", "app", "ci", "dev", "eve", "bob"),
+                        Optional.of(dice.word("successor", "ops", "eve")),
+                        dice.chance("adds", 60)
+                                ? Optional.of((ChangeOperations.Declaration)
+                                        structure(ChangeOperations.Declaration.class, name))
+                                : Optional.empty(),
+                        false,
+                        10);
             case "Options" ->
                 new ChangeOperations.Options(
                         ChangeOperations.Mode.APPLY, false, false, Optional.empty(), Account.SERVICE.id(), List.of());

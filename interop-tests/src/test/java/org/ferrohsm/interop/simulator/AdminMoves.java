@@ -130,6 +130,9 @@ final class AdminMoves {
         if (result instanceof ServiceOperations.Waiting waiting) {
             return Optional.of(Outcome.waiting(waiting.request()));
         }
+        if (result instanceof ChangeOperations.TaskOutcome task) {
+            return unfinished(task.outcome());
+        }
         if (result instanceof ChangeOperations.Outcome change && change.status() == ChangeOperations.Status.PENDING) {
             return change.request().map(Outcome::waiting);
         }

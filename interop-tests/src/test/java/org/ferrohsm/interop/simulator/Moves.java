@@ -26,6 +26,7 @@ final class Moves {
 
     static final List<Move> ALL = Stream.of(
                     Tasks.MOVES,
+                    EverydayTasks.MOVES,
                     Disasters.MOVES,
                     Pkcs11Table.moves(),
                     AdminMoves.moves(),

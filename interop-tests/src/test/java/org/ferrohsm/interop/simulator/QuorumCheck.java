@@ -199,7 +199,7 @@ final class QuorumCheck {
         List<Instant> uses =
                 countedUses.computeIfAbsent(rule.path("name").asText() + use.key.value(), absent -> new ArrayList<>());
         uses.add(now);
-        return Rules.admits(rule, "accounts", use.account.id())
+        return Rules.admits(rule, "accounts", use.account == Account.SERVICE ? Rules.ALL_CLIENTS : use.account.id())
                 && (use.mechanism.isEmpty() || Rules.admits(rule, "mechanisms", use.mechanism))
                 && !(rule.has("module") && use.call.contains(DENIED_BY_MODULE))
                 && uses.size() <= rule.path("total").asInt(Integer.MAX_VALUE)

@@ -26,6 +26,9 @@ record Rules(JsonNode document) {
     /** Stands for the acts that no policy can leave free. */
     static final String ALWAYS = "always";
 
+    /** The word of version 3 that lets every client ask. */
+    static final String ALL_CLIENTS = "client:*";
+
     static Rules parse(String text) {
         return new Rules(unchecked(() -> JSON.readTree(text)));
     }
@@ -59,8 +62,9 @@ record Rules(JsonNode document) {
         return patterns.stream().anyMatch(pattern -> name.matches(pattern.replace("*", ".*")));
     }
 
+    /** Whether it has version 2 or a later one. */
     boolean isVersion2() {
-        return document.path("ferrohsm-policy").asInt() == 2;
+        return document.path("ferrohsm-policy").asInt() >= 2;
     }
 
     long revision() {

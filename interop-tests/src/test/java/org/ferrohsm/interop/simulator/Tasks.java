@@ -119,7 +119,7 @@ final class Tasks {
         return new Move(name, Move.Player.USERS, action);
     }
 
-    private static Move administrator(String name, BiFunction<World, Dice, Outcome> action) {
+    static Move administrator(String name, BiFunction<World, Dice, Outcome> action) {
         return new Move(name, Move.Player.ADMINISTRATORS, action);
     }
 

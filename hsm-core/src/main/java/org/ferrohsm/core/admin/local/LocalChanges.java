@@ -28,6 +28,16 @@ record LocalChanges(LocalAdministration hsm) implements ChangeOperations {
     }
 
     @Override
+    public TaskOutcome perform(long session, Task task, Options options) {
+        return hsm.services().apply().perform(hsm.session(session), task, options);
+    }
+
+    @Override
+    public Contents contents(long session) {
+        return hsm.services().apply().contents(hsm.session(session));
+    }
+
+    @Override
     public List<ServiceFile> files(long session) {
         return hsm.services().apply().files(hsm.session(session));
     }

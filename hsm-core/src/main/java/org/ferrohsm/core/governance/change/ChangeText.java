@@ -26,6 +26,7 @@ public record ChangeText(List<Item> items) {
     private static final String PURPOSE = "ferrohsm-change-v1";
     private static final String FORMAT_FIELD = "ferrohsm-change";
     private static final long FORMAT = 1;
+    private static final long WITH_PINS_AND_STATES = 2;
     private static final String ESCAPED = "\"\\\b\f\n\r\t";
     private static final String ESCAPES = "\"\\bfnrt";
 
@@ -105,8 +106,20 @@ public record ChangeText(List<Item> items) {
     /** The canonical bytes, as RFC 8785 has them. */
     public byte[] encode() {
         String listed = items.stream().map(ChangeText::json).collect(Collectors.joining(","));
-        return ("{\"" + FORMAT_FIELD + "\":" + FORMAT + ",\"items\":[" + listed + "]}")
+        return ("{\"" + FORMAT_FIELD + "\":" + format() + ",\"items\":[" + listed + "]}")
                 .getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** The oldest format that can hold these items, so that older commands can show the change wherever possible. */
+    private long format() {
+        return items.stream()
+                        .anyMatch(item -> item.kind() == Kind.PIN
+                                || !item.after()
+                                        .orElse(Fields.NONE)
+                                        .list("state")
+                                        .isEmpty())
+                ? WITH_PINS_AND_STATES
+                : FORMAT;
     }
 
     private static String json(Item item) {
@@ -167,7 +180,8 @@ public record ChangeText(List<Item> items) {
     }
 
     private static ChangeText read(JsonFields document) {
-        if (document.number(FORMAT_FIELD) != FORMAT) {
+        long format = document.number(FORMAT_FIELD);
+        if (format != FORMAT && format != WITH_PINS_AND_STATES) {
             throw document.wrong("its version is unknown");
         }
         List<Item> items =

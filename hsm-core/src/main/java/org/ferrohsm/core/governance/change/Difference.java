@@ -225,6 +225,8 @@ public final class Difference {
                         Sign.CHANGED,
                         item.title(),
                         "replace " + value(kind, field, before) + " with a new one: " + all(kind, after)));
+            } else if (field.equals("state") && !after.list(field).isEmpty()) {
+                lines.add(new Line(Sign.CHANGED, item.title(), "it becomes " + value(kind, field, after)));
             } else if (!before.list(field).equals(after.list(field))) {
                 lines.add(new Line(
                         Sign.CHANGED,

@@ -13,7 +13,7 @@ public enum Kind {
     /** {@code base64} replaces {@code text} for a document that is not UTF-8. */
     POLICY("text", "base64"),
     APPROVER("person", "groups[]", "allow[]", "accounts[]", "key"),
-    KEY("type", "usage[]", "tags[]", "origin", "id"),
+    KEY("type", "usage[]", "tags[]", "origin", "id", "state"),
     CLIENT("owners[]", "allow[]", "keys[]", "issuers[]", "subjects[]", "credentials[]", "evidence[]"),
     /** The credential that the service keeps for a client's JWTs, or {@code for} people's sign-ins or a KMIP certificate. */
     CREDENTIAL(
@@ -30,7 +30,9 @@ public enum Kind {
             "account",
             "id"),
     ISSUER("url", "audiences[]", "algorithm", "max-lifetime", "rotate-after", "cache-for", "other-keys[]"),
-    WEBHOOK("format", "host", "address", "account");
+    WEBHOOK("format", "host", "address", "account"),
+    /** The PINs that a person has under their own name. A change only removes them. */
+    PIN("roles[]");
 
     private static final String LIST = "[]";
 

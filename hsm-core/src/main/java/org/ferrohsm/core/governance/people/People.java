@@ -121,6 +121,19 @@ public final class People {
         return new People(fewer);
     }
 
+    /** Whether a requester has logged in by the name of a person of this group. Neither a client nor an account is that person. */
+    public boolean hasIn(String group, RequesterId requester) {
+        return requester.isAmong(members(group));
+    }
+
+    /** The persons who have a key in a group. */
+    public Set<String> members(String group) {
+        return all().stream()
+                .filter(key -> key.groups().contains(group))
+                .map(Approver::person)
+                .collect(Collectors.toSet());
+    }
+
     /** Whether there are enough persons for a quorum even where one of them asks and does not count. */
     public boolean canMeet(Quorum quorum) {
         return quorum.isMetBy(groupsByPerson(approvers.values()).values());

@@ -7,6 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.text.PemBlock;
 
 /** The file of an approver's public key: from {@code approver keygen}, or a passkey's (docs/spec/approval.md). */
 public final class PublicKeyFile {
@@ -41,6 +42,16 @@ public final class PublicKeyFile {
         } catch (IllegalArgumentException e) {
             throw damaged();
         }
+    }
+
+    /** What {@link #read} takes. */
+    public static String write(byte[] key) {
+        Base64.Encoder base64 = Base64.getEncoder();
+        return Passkey.decode(key)
+                .map(passkey -> "ferrohsm-passkey 1 " + passkey.origin()
+                        + (passkey.synced() ? " synced\n" : " device\n") + base64.encodeToString(passkey.id()) + "\n"
+                        + base64.encodeToString(passkey.publicKey()) + "\n")
+                .orElseGet(() -> PemBlock.write("PUBLIC KEY", ApproverKey.publicKeyInfo(key)));
     }
 
     private static HsmException damaged() {

@@ -133,7 +133,7 @@ public enum GovernedOperation {
     }
 
     /** The operation that a policy calls {@code name}; administration has no rules. */
-    static Optional<GovernedOperation> named(String name) {
+    public static Optional<GovernedOperation> named(String name) {
         return Arrays.stream(values())
                 .filter(GovernedOperation::isDecidedByRules)
                 .filter(operation -> operation.toString().equals(name))

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.ck.Cko;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ final class Judgement {
     private final PolicyDocument policy;
     private final @Nullable Long mechanism;
     private final RequesterId requester;
+    private final Predicate<String> isInGroup;
     private final Instant now;
 
     /** The rules that cover the call, each with why. */
@@ -30,10 +32,16 @@ final class Judgement {
     private final Set<Decision.Question> questions = new LinkedHashSet<>();
     private @Nullable ApprovalTerms terms;
 
-    Judgement(PolicyDocument policy, @Nullable Long mechanism, RequesterId requester, Instant now) {
+    Judgement(
+            PolicyDocument policy,
+            @Nullable Long mechanism,
+            RequesterId requester,
+            Predicate<String> isInGroup,
+            Instant now) {
         this.policy = policy;
         this.mechanism = mechanism;
         this.requester = requester;
+        this.isInGroup = isInGroup;
         this.now = now;
     }
 
@@ -97,10 +105,13 @@ final class Judgement {
         };
     }
 
+    private Optional<String> objection(PolicyRule rule) {
+        return rule.objection(mechanism, requester, policy.admits(rule, requester, isInGroup), now);
+    }
+
     private Optional<String> take(Ask ask, List<PolicyRule> covering) {
         for (PolicyRule rule : covering) {
-            Optional<String> objection =
-                    rule.objection(mechanism, requester, now).or(() -> consult(ask, rule));
+            Optional<String> objection = objection(rule).or(() -> consult(ask, rule));
             if (objection.isPresent()) {
                 return Optional.of(rule.named() + ": " + objection.get() + because(ask));
             }
@@ -130,8 +141,7 @@ final class Judgement {
                     && !rule.formats().isEmpty()) {
                 return Optional.of(rule.named() + ": its formats would not apply to an exported copy of the key");
             }
-            Optional<String> objection =
-                    consult(ask, rule).or(() -> named ? Optional.empty() : rule.objection(mechanism, requester, now));
+            Optional<String> objection = consult(ask, rule).or(() -> named ? Optional.empty() : objection(rule));
             if (objection.isPresent()) {
                 return Optional.of(rule.named() + ": " + objection.get() + because(ask));
             }

@@ -11,17 +11,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.text.Glob;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The policy of a token (docs/spec/policy.md).
  *
- * @param format the version of the format, 1 or 2
+ * @param format the version of the format, from 1 to 3
  * @param version its number, higher than that of the one before
  * @param allowsByDefault whether what no rule covers may happen
  * @param administration by whom it is approved that policy, approvers or tags change
@@ -38,7 +40,13 @@ public record PolicyDocument(
         List<PolicyRule> rules,
         List<LifecycleRule> lifecycle) {
 
-    /** Whether it has format 2, in which every administrative act needs the quorum unless the policy excepts it. */
+    /** The first format in which {@code accounts} can name groups of people and of clients. */
+    public static final int WITH_GROUPS = 3;
+
+    /** How {@code accounts} names the people of a group, before the group's name. */
+    public static final String GROUP = "group:";
+
+    /** Whether it has format 2 or later, in which every administrative act needs the quorum unless the policy excepts it. */
     public boolean administersEverything() {
         return format >= 2;
     }
@@ -57,9 +65,11 @@ public record PolicyDocument(
      * @param asks what happens to which key
      * @param mechanism CKM_*, null where there is none
      * @param requester who asks
+     * @param isInGroup whether the requester has logged in as a person of this group
      * @param now by the wall clock
      */
-    public Decision decide(List<Ask> asks, @Nullable Long mechanism, RequesterId requester, Instant now) {
+    public Decision decide(
+            List<Ask> asks, @Nullable Long mechanism, RequesterId requester, Predicate<String> isInGroup, Instant now) {
         for (Ask ask : asks) {
             if (ask.operation().isOptionalAdministration() && !administered.contains(ask.operation())) {
                 return new Decision.Allow(
@@ -76,7 +86,46 @@ public record PolicyDocument(
                 return new Decision.Deny("no rule mentions the key's tag " + String.join(", ", unknown));
             }
         }
-        return new Judgement(this, mechanism, requester, now).of(asks);
+        return new Judgement(this, mechanism, requester, isInGroup, now).of(asks);
+    }
+
+    /** The same for a client, or for anybody else who is in no group. */
+    public Decision decide(List<Ask> asks, @Nullable Long mechanism, RequesterId requester, Instant now) {
+        return decide(asks, mechanism, requester, group -> false, now);
+    }
+
+    /** Whether a rule's {@code accounts} lets somebody ask. Earlier formats take every word as it is, as their approvers did. */
+    public boolean admits(PolicyRule rule, RequesterId requester, Predicate<String> isInGroup) {
+        if (rule.accounts().isEmpty() || requester.isAmong(rule.accounts())) {
+            return true;
+        }
+        return format >= WITH_GROUPS
+                && (rule.groups().stream().anyMatch(isInGroup)
+                        || RequesterId.clientOf(requester.account())
+                                .filter(client -> Glob.matchesAny(rule.clients(), client))
+                                .isPresent());
+    }
+
+    /** Why a client can never do an operation with a key, whatever the mechanism and the time; empty if it can. */
+    public Optional<String> bars(RequesterId client, GovernedOperation operation, KeyFacts key) {
+        if (!allowsByDefault && !covers(operation, key)) {
+            return Optional.of("no rule covers that, and the default is to deny");
+        }
+        return rules.stream()
+                .filter(rule -> rule.covers(operation, key) && (rule.deny() || !admits(rule, client, group -> false)))
+                .findFirst()
+                .map(rule -> "the " + rule.named()
+                        + (rule.deny() ? " forbids it" : " lacks " + client.account() + " in its \"accounts\""));
+    }
+
+    /** The groups of people that it names, as voters or as those who can ask. */
+    public Set<String> groups() {
+        Set<String> groups = new TreeSet<>();
+        quorums().keySet().forEach(quorum -> groups.addAll(quorum.counts().keySet()));
+        if (format >= WITH_GROUPS) {
+            rules.forEach(rule -> groups.addAll(rule.groups()));
+        }
+        return groups;
     }
 
     /** The decision for a key that is out of use: the administration must approve as well. */

@@ -47,8 +47,8 @@ public final class PolicyReader {
         }
         JsonFields document = JsonFields.parse(json, WHAT);
         long format = document.number("ferrohsm-policy");
-        if (format != 1 && format != 2) {
-            throw document.wrong("\"ferrohsm-policy\" must be 1 or 2");
+        if (format < 1 || format > PolicyDocument.WITH_GROUPS) {
+            throw document.wrong("\"ferrohsm-policy\" must be 1, 2 or 3");
         }
         long version = document.number("version");
         if (version < 1) {

@@ -47,6 +47,21 @@ public record PolicyRule(
         return keys.labels();
     }
 
+    /** The groups of people in its {@code accounts}. */
+    public List<String> groups() {
+        return accounts.stream()
+                .filter(word -> word.startsWith(PolicyDocument.GROUP))
+                .map(word -> word.substring(PolicyDocument.GROUP.length()))
+                .toList();
+    }
+
+    /** The names of the clients in its {@code accounts}, and the patterns for them. */
+    public List<String> clients() {
+        return accounts.stream()
+                .flatMap(word -> RequesterId.clientOf(word).stream())
+                .toList();
+    }
+
     /** E.g. {@code rule "release" (line 7)}. */
     public String named() {
         return "rule \"" + name + "\" (line " + line + ")";
@@ -66,12 +81,12 @@ public record PolicyRule(
                         || !Stream.of(mechanisms, accounts, times, limits).allMatch(Collection::isEmpty));
     }
 
-    boolean covers(GovernedOperation operation, KeyFacts key) {
+    public boolean covers(GovernedOperation operation, KeyFacts key) {
         return operations.contains(operation) && keys.fits(key);
     }
 
-    /** Why it forbids what it covers, empty if it does not. */
-    Optional<String> objection(@Nullable Long mechanism, RequesterId requester, Instant now) {
+    /** Why it forbids what it covers, empty if it does not. {@code isAdmitted} is from {@link PolicyDocument#admits}. */
+    Optional<String> objection(@Nullable Long mechanism, RequesterId requester, boolean isAdmitted, Instant now) {
         if (deny) {
             return Optional.of("it is forbidden");
         }
@@ -79,7 +94,7 @@ public record PolicyRule(
             return Optional.of((mechanism == null ? "no mechanism" : Ckm.name(mechanism)) + " is not among "
                     + String.join(", ", mechanisms));
         }
-        if (!accounts.isEmpty() && !requester.isAmong(accounts)) {
+        if (!isAdmitted) {
             return Optional.of(requester + " is not among " + String.join(", ", accounts));
         }
         if (!times.isEmpty() && times.stream().noneMatch(window -> window.contains(now))) {

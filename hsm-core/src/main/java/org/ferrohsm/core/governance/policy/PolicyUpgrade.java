@@ -2,15 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.governance.policy;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.policy.PolicyEdits.Field;
 
 /**
  * A policy of format 1, rewritten in format 2. Only the fields that must change do, so the author's order and layout stay.
@@ -19,9 +15,6 @@ import org.ferrohsm.core.fault.HsmException;
  */
 public record PolicyUpgrade(PolicyDocument before, PolicyDocument after, byte[] text) {
     private static final String OPERATIONS = "/administration/operations";
-
-    /** Where a field is in the text: its name begins at {@code from}, its value at {@code value}, and it ends before {@code to}. */
-    private record Field(int from, int value, int to) {}
 
     /**
      * Upgrades a document.
@@ -35,13 +28,13 @@ public record PolicyUpgrade(PolicyDocument before, PolicyDocument after, byte[] 
             throw Fault.ARGUMENTS_BAD.because("the policy already has \"ferrohsm-policy\": " + before.format());
         }
         String text = new String(original, StandardCharsets.UTF_8);
-        text = withValue(text, "/ferrohsm-policy", 2);
-        text = withValue(text, "/version", Math.max(before.version(), inForce) + 1);
-        Optional<Field> list = find(text, OPERATIONS);
+        text = PolicyEdits.withValue(text, "/ferrohsm-policy", "2");
+        text = PolicyEdits.withVersion(text, Math.max(before.version(), inForce) + 1);
+        Optional<Field> list = PolicyEdits.find(text, OPERATIONS);
         if (list.isPresent()) {
             Field field = list.get();
             text = before.administered().contains(GovernedOperation.BACKUP)
-                    ? text.substring(0, field.from) + "\"backups\": \"approve\"" + text.substring(field.to)
+                    ? text.substring(0, field.from()) + "\"backups\": \"approve\"" + text.substring(field.to())
                     : without(text, field);
         }
         byte[] upgraded = text.getBytes(StandardCharsets.UTF_8);
@@ -57,44 +50,13 @@ public record PolicyUpgrade(PolicyDocument before, PolicyDocument after, byte[] 
                 .toList();
     }
 
-    private static String withValue(String text, String pointer, long value) {
-        Field field = find(text, pointer).orElseThrow(PolicyUpgrade::notUtf8);
-        return text.substring(0, field.value) + value + text.substring(field.to);
-    }
-
     /** A comma goes with the field: the one before it or, if it is the first, the one after it. */
     private static String without(String text, Field field) {
-        String head = text.substring(0, field.from);
-        String tail = text.substring(field.to);
+        String head = text.substring(0, field.from());
+        String tail = text.substring(field.to());
         String upToComma = head.stripTrailing();
         return upToComma.endsWith(",")
                 ? upToComma.substring(0, upToComma.length() - 1) + tail
                 : head + tail.stripLeading().substring(1).stripLeading();
-    }
-
-    private static Optional<Field> find(String text, String pointer) {
-        // An editor may have saved a byte order mark before the object, and invisible blanks after it.
-        int start = Math.max(0, text.indexOf('{'));
-        char[] object = text.substring(start, text.lastIndexOf('}') + 1).toCharArray();
-        try (JsonParser parser = new JsonFactory().createParser(object)) {
-            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                if (token == JsonToken.FIELD_NAME
-                        && parser.getParsingContext().pathAsPointer().toString().equals(pointer)) {
-                    int from = start + (int) parser.currentTokenLocation().getCharOffset();
-                    parser.nextToken();
-                    int value = start + (int) parser.currentTokenLocation().getCharOffset();
-                    parser.skipChildren();
-                    int last = start + (int) parser.currentTokenLocation().getCharOffset();
-                    return Optional.of(new Field(from, value, last + parser.getTextLength()));
-                }
-            }
-            return Optional.empty();
-        } catch (IOException e) {
-            throw notUtf8();
-        }
-    }
-
-    private static HsmException notUtf8() {
-        return Fault.ARGUMENTS_BAD.because("the policy is not UTF-8 text: save it as UTF-8");
     }
 }

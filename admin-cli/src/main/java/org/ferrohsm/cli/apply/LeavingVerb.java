@@ -1,0 +1,62 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.apply;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.PeopleOperations;
+import org.ferrohsm.core.text.ShellCommand;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** A task by which a person leaves. */
+abstract class LeavingVerb extends TaskVerb {
+    @Parameters(index = "0", paramLabel = "NAME", description = "the person who leaves")
+    String name = "";
+
+    @Mixin
+    ApiTokenFiles files = new ApiTokenFiles();
+
+    LeavingVerb(Invocation invocation) {
+        super(invocation);
+    }
+
+    @Override
+    final ApiTokenFiles apiTokens() {
+        return files;
+    }
+
+    @Override
+    final String afterDenial() {
+        return "Ask anew with --again. If the person who leaves has denied it, first run `"
+                + choice.passOn(ShellCommand.of("ferrohsm approver remove")
+                        .argument(name)
+                        .option("--person"))
+                + "`, which they cannot stop.";
+    }
+
+    @Override
+    final List<String> conclude(Place place, Session session) {
+        List<String> lines = new ArrayList<>();
+        PeopleOperations people = place.hsm().admin().people();
+        if (people.invitations(session.handle()).stream()
+                .anyMatch(each -> each.person().equals(name))) {
+            people.cancel(session.handle(), name);
+            lines.add("Cancelled the invitation of " + name + ".");
+        }
+        place.hsm().tokens().stream()
+                .filter(other -> other.slot() != place.token().slot())
+                .filter(other ->
+                        !Newcomer.keysOf(name, new Place(place.hsm(), other)).isEmpty())
+                .forEach(other -> lines.add("Warning: " + name + " is also an approver of another token. Run `"
+                        + ShellCommand.of("ferrohsm person remove")
+                                .argument(name)
+                                .option("--token", other.info().label())
+                        + "`."));
+        lines.add("If " + name + " knew the shared user PIN or the SO PIN, change it with `"
+                + choice.passOn(ShellCommand.of("ferrohsm token set-pin")) + "`, and --so for the SO PIN.");
+        return lines;
+    }
+}

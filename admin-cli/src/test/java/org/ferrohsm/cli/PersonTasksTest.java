@@ -1,0 +1,131 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.ferrohsm.core.governance.approval.Verdict;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A person joins, leaves or is replaced with one command and one round of votes. */
+@Tag("slow")
+class PersonTasksTest extends EverydayFixture {
+    @Test
+    void a_successor_gets_the_groups_the_clients_and_the_right_to_ask_and_the_leaver_keeps_nothing()
+            throws IOException {
+        setUpServer();
+        task("project add plugin --ci token --ci-owner ann --signs files --out @/");
+        String user = ownPin("ann", false);
+        String officer = ownPin("ann", true);
+        assertEquals(17, asks(user));
+        String replace = "person replace ann fay --public @/fay.key.pub --out @/";
+        assertHas(exits(2, replace + officer).err(), "the PIN that you have logged in with");
+
+        assertHas(
+                task(replace),
+                "- approver ann",
+                "+ approver fay: person fay; groups admins, release; allow audit, monitor, suspend",
+                "~ client plugin: owners ann → fay",
+                "~ client sign-ins: owners ann → bob",
+                "- pin ann: roles so, user",
+                "plugin-2.token");
+
+        assertEquals(List.of("bob", "cy", "fay"), column("approver list", "person"));
+        assertEquals(List.of(), column("user list", "name"));
+        assertRevoked("plugin.token");
+        assertJobAsks("plugin-2.token", "plugin");
+        assertEquals(17, asks(ownPin("fay", false)));
+        assertHas(exits(0, replace + SO).out(), "Nothing to change");
+        assertHas(applies(0, "").toString(), "The approver ann was removed or revoked", "unchanged");
+        assertExportChangesNothing();
+    }
+
+    @Test
+    void only_the_people_of_a_group_can_ask_and_only_under_their_own_name() throws IOException {
+        setUpServer();
+        String fay = ownPin("fay", false);
+        assertEquals(8, asks(fay));
+        task("person add fay --group admins --public @/fay.key.pub");
+        assertEquals(8, asks(fay));
+
+        assertHas(task("person add fay --like ann"), "groups admins → admins, release");
+
+        assertEquals(17, asks(fay));
+        assertEquals(8, asks(USER));
+        task("approver remove fay --person");
+        assertEquals(8, asks(fay));
+        assertHas(task("person remove fay"), "- pin fay: roles user");
+    }
+
+    @Test
+    void groups_in_a_policy_of_version_2_admit_nobody_and_apply_says_so() throws IOException {
+        writeSetup("--signs files,git");
+        edit("policy.json", "\"ferrohsm-policy\": 3", "\"ferrohsm-policy\": 2");
+        setUp();
+
+        assertEquals(8, asks(ownPin("ann", false)));
+        assertHas(exits(0, APPLY).err(), "admit nobody, unless the policy has \"ferrohsm-policy\": 3");
+    }
+
+    @Test
+    void a_removal_is_refused_before_any_vote_if_it_names_nobody_or_would_stop_honest_work() throws IOException {
+        setUpServer();
+        assertHas(exits(2, "person remove anne" + SO).err(), "the token knows nobody named anne");
+        assertHas(exits(2, "person remove dev" + SO).err(), "the only owner of the client ci", "--successor");
+        assertHas(
+                exits(2, "person add fay --group relase --public @/fay.key.pub" + SO)
+                        .err(),
+                "no group \"relase\"");
+        assertHas(
+                exits(2, "person add bob --like ann --public @/fay.key.pub" + SO)
+                        .err(),
+                "another key named bob");
+        task("person remove ann");
+        assertHas(exits(2, "person remove bob" + SO).err(), "only cy could vote");
+        assertHas(exits(2, "person remove dev --successor bob" + SO).err(), "owners cannot approve the requests of ci");
+        assertEquals(List.of(), column("approval list", "id"));
+    }
+
+    @Test
+    void a_replacement_waits_for_the_successors_key_before_it_asks_anybody() throws IOException {
+        setUpServer();
+
+        Operator.Outcome invited = exits(17, "person replace ann fay" + SO);
+
+        assertHas(invited.out() + invited.err(), "Send fay this link", "cannot be requested until");
+        assertEquals(List.of(), column("approval list", "id"));
+    }
+
+    @Test
+    void a_leaver_who_denies_the_change_is_removed_by_the_advised_commands() throws IOException {
+        setUpServer();
+        exits(17, "person remove ann" + SO);
+        ANN.votes(operator, Verdict.DENY);
+
+        assertHas(exits(8, "person remove ann" + SO).out(), "`ferrohsm approver remove ann --person`");
+
+        task("approver remove ann --person");
+        assertHas(task("person remove ann"), "~ client sign-ins: owners ann → bob");
+    }
+
+    @Test
+    void a_file_that_removes_a_person_names_what_they_keep() throws IOException {
+        setUpServer();
+        ownPin("cy", false);
+        ObjectNode file = (ObjectNode)
+                new ObjectMapper().readTree(folder.resolve("ferrohsm.json").toFile());
+        file.withObject("/tokens/acme/people").remove("cy");
+        Files.writeString(folder.resolve("ferrohsm.json"), file.toString());
+
+        assertHas(
+                exits(0, APPLY + " --prune --dry-run").out(),
+                "cy keeps a PIN of their own",
+                "`ferrohsm person remove cy`");
+    }
+}

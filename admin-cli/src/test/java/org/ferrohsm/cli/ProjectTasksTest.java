@@ -1,0 +1,129 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.approval.Verdict;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A CI project is added or removed, and its credential renewed, with one command and one round of votes. */
+@Tag("slow")
+class ProjectTasksTest extends EverydayFixture {
+    private static final String ADD = "project add plugin --ci token --ci-owner dev --signs files --out @/";
+
+    @Test
+    void a_new_project_can_ask_at_once_and_its_removal_keeps_its_key() throws IOException {
+        setUpServer();
+
+        assertHas(task(ADD), "+ key plugin: type ec:P-256; usage sign; tags release", "ferrohsm key sign plugin");
+
+        assertJobAsks("plugin.token", "plugin");
+        assertEquals(
+                "rw-------",
+                PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("plugin.token"))));
+        assertThrows(HsmException.class, () -> assertJobAsks("plugin.token", "release"));
+        assertHas(exits(0, ADD + SO).out(), "Nothing to change");
+        assertHas(exits(2, ADD.replace("dev", "ops") + SO).err(), "there is another client plugin");
+        assertExportChangesNothing();
+
+        assertHas(task("project remove plugin"), "- client plugin", "~ key plugin: it becomes suspended");
+
+        assertRevoked("plugin.token");
+        assertEquals(
+                List.of("plugin"),
+                column("key list --state suspended" + USER, "label").stream()
+                        .distinct()
+                        .toList());
+        assertHas(exits(0, "project remove plugin" + SO).out(), "Nothing to change");
+        assertHas(exits(2, ADD + SO).err(), "there is a key plugin already");
+        assertHas(task("project remove ci"), "The key release stays active");
+    }
+
+    @Test
+    void another_officer_does_not_get_an_approved_api_token() throws IOException {
+        setUpServer();
+        String other = ownPin("eve", true);
+        exits(17, ADD + SO);
+        BOB.votes(operator, Verdict.APPROVE);
+        CY.votes(operator, Verdict.APPROVE);
+
+        exits(17, ADD + other);
+
+        assertFalse(Files.exists(folder.resolve("plugin.token")));
+    }
+
+    @Test
+    void a_renewal_leaves_the_old_credentials_valid() throws IOException {
+        setUpServer();
+        task(ADD);
+        assertHas(task("project add site --ci github:acme/site --ci-owner dev --key release"), "key: release");
+        String before = Files.readString(clients().resolve("site.jwt"));
+        assertHas(exits(0, "client renew" + SO).out(), "Nothing to change");
+        assertHas(exits(2, "client renew ci" + SO).err(), "has no API token");
+
+        task("client renew plugin --days 5 --out @/");
+        task("client renew site");
+
+        assertJobAsks("plugin.token", "plugin");
+        assertJobAsks("plugin-2.token", "plugin");
+        assertNotEquals(before, Files.readString(clients().resolve("site.jwt")));
+        exits(0, "client remove sign-ins" + SO);
+        assertHas(task("client renew sign-ins"), "+ credential sign-ins");
+        assertExportChangesNothing();
+    }
+
+    @Test
+    void without_a_name_it_renews_what_ends_soon() throws IOException {
+        setUpServer();
+        task(ADD + " --days 5");
+
+        assertHas(task("client renew --out @/"), "+ credential plugin/api-token");
+
+        assertJobAsks("plugin-2.token", "plugin");
+        assertHas(exits(0, "client renew" + SO).out(), "Nothing to change");
+    }
+
+    @Test
+    void what_cannot_work_is_refused_before_any_vote() throws IOException {
+        setUpServer();
+        assertHas(exits(2, ADD + "missing" + SO).err(), "there is no folder");
+        assertHas(exits(2, ADD + " --tag relase" + SO).err(), "relase");
+        assertHas(exits(2, ADD + " --days 400" + SO).err(), "1 to 366 days");
+        assertHas(exits(2, ADD + " --ci-claim a=b" + SO).err(), "need --ci with github or gitlab");
+        assertHas(
+                exits(2, "project add x --ci token --ci-owner dev --key relase" + SO)
+                        .err(),
+                "there is no key relase");
+        assertHas(exits(2, "project remove plugin" + SO).err(), "there is no client plugin");
+        assertEquals(List.of(), column("approval list", "id"));
+    }
+
+    @Test
+    void apply_tells_the_operator_and_the_approvers_of_a_right_that_the_policy_makes_useless() throws IOException {
+        writeSetup("--signs files,git --ci token --ci-owner dev");
+        edit("policy.json", "client:*", "client:ci-*");
+        operator.hasToken("acme");
+
+        JsonNode pending = applies(17, "");
+
+        String warning =
+                "the client ci cannot sign with the key \"release\", because the rule \"release\" (line 8) lacks client:ci";
+        assertHas(texts(pending.get("notes")).toString(), warning);
+        assertHas(exits(0, "approval show " + pending.get("request").asText()).out(), "the client ci cannot sign");
+        approve();
+        applies(0, "");
+        assertFalse(task(ADD.replace("plugin", "ci-plugin")).contains("policy:"));
+        assertJobAsks("ci-plugin.token", "ci-plugin");
+    }
+}

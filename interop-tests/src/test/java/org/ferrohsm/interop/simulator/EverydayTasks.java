@@ -1,0 +1,183 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop.simulator;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.ferrohsm.core.admin.GovernanceOperations.Enrollment;
+import org.ferrohsm.core.admin.PeopleOperations.PersonKey;
+import org.ferrohsm.core.ck.Cka;
+
+/** The tasks of docs/use/everyday.md, and policies that name groups. Each checks what its page promises. */
+final class EverydayTasks {
+    static final List<Move> MOVES = List.of(
+            Tasks.administrator("person-add", EverydayTasks::addPerson),
+            Tasks.administrator("person-remove", EverydayTasks::removePerson),
+            Tasks.administrator("person-replace", EverydayTasks::replacePerson),
+            Tasks.administrator("project-add", EverydayTasks::addProject),
+            Tasks.administrator("project-remove", EverydayTasks::removeProject),
+            Tasks.administrator(
+                    "client-renew",
+                    (world, dice) -> run(world, "client renew " + dice.word("client", "", "plugin", "app"), true)),
+            Tasks.administrator("apply-export", (world, dice) -> export(world)),
+            Tasks.administrator("policy-groups", EverydayTasks::nameGroups),
+            Tasks.administrator("ask-by-name", EverydayTasks::askByName));
+
+    private EverydayTasks() {}
+
+    /** Runs a task, which may take only one round of votes. */
+    private static Outcome run(World world, String task, boolean makesTokens) {
+        String line =
+                task + (makesTokens ? " --out " + world.newFile("token", "").getParent() : "");
+        List<Outcome> answers = new ArrayList<>();
+        Outcome outcome = world.honest.run(line, answers::add);
+        if (answers.stream().filter(Outcome::isWaiting).count() > 1 && world.progress.isCalm()) {
+            world.fail(Check.PROGRESS, Commands.verb(line) + " takes more than one round of votes", outcome.text());
+        }
+        return outcome;
+    }
+
+    private static String options(World world, String name) {
+        Enrollment person = world.setup.enrollment(name);
+        return " --group %s --account %s --public %s"
+                .formatted(
+                        String.join(",", person.groups()),
+                        person.accounts().get(0).replace("uid:", ""),
+                        world.newFile("public", Prepared.file(name + ".key.pub")));
+    }
+
+    private static Outcome addPerson(World world, Dice dice) {
+        String name = dice.pick("person", Prepared.PEOPLE);
+        return world.truth.requireEffect(
+                run(world, "person add " + name + options(world, name), false),
+                () -> world.token.keyOf(name).isPresent(),
+                "person add");
+    }
+
+    private static Outcome removePerson(World world, Dice dice) {
+        String name = dice.chance("owner", 30) ? "dev" : dice.pick("person", Prepared.PEOPLE);
+        return world.truth.requireEffect(
+                run(world, "person remove " + name + " --successor ops", true),
+                () -> hasNothing(world, name),
+                "person remove");
+    }
+
+    private static Outcome replacePerson(World world, Dice dice) {
+        String name = dice.pick("person", Prepared.PEOPLE);
+        String successor = dice.pick("successor", Prepared.PEOPLE);
+        return world.truth.requireEffect(
+                run(world, "person replace " + name + " " + successor + options(world, successor), true),
+                () -> hasNothing(world, name) && world.token.keyOf(successor).isPresent(),
+                "person replace");
+    }
+
+    private static boolean hasNothing(World world, String name) {
+        Client root = world.node.user(Account.ROOT);
+        return world.token.people().stream().map(PersonKey::person).noneMatch(name::equals)
+                && world.token.grants().stream()
+                        .noneMatch(client -> client.owners().contains(name))
+                && root.direct().tokens().users(root.session()).stream()
+                        .noneMatch(user -> user.name().equals(name));
+    }
+
+    private static Outcome addProject(World world, Dice dice) {
+        Outcome outcome = run(
+                world,
+                "project add plugin --ci token --ci-owner " + dice.word("owner", "dev", "ann")
+                        + (dice.chance("shares-key", 30) ? " --key release" : " --signs files"),
+                true);
+        if (outcome.isDone() && outcome.text().matches("(?s).*client plugin cannot sign[^\\n]*\"accounts\".*")) {
+            world.fail(Check.PROGRESS, "the policy does not let a new project ask", outcome.text());
+        }
+        return world.truth.requireEffect(outcome, () -> hasClient(world, "plugin"), "project add");
+    }
+
+    private static Outcome removeProject(World world, Dice dice) {
+        String name = dice.word("client", "plugin", "plugin", "ci");
+        Inventory before = world.token;
+        return world.truth.requireEffect(
+                run(world, "project remove " + name, false),
+                () -> !hasClient(world, name) && before.notIn(world.token).isEmpty(),
+                "project remove");
+    }
+
+    private static boolean hasClient(World world, String name) {
+        return world.token.grants().stream().anyMatch(client -> client.name().equals(name));
+    }
+
+    /** The files must change nothing, unless the export has said what they would. */
+    private static Outcome export(World world) {
+        Path folder = world.newPath("exported");
+        Outcome outcome = world.honest.run("apply --export " + folder + " --token slot:0");
+        if (outcome.isDone() && !outcome.text().contains("Warning: ")) {
+            Outcome again = world.honest.run("apply " + folder.resolve("ferrohsm.json") + " --dry-run --prune");
+            if (world.progress.isCalm() && !again.text().contains("Nothing to change")) {
+                world.fail(Check.TRUTH, "the exported files differ from the token", again.text());
+            }
+        }
+        return outcome;
+    }
+
+    /** Lets a group and some clients ask under the rules with approvals, besides the honest accounts. */
+    private static Outcome nameGroups(World world, Dice dice) {
+        Impossible.unless(world.token.policy().filter(Rules::isVersion2).isPresent(), "the policy is too old");
+        ObjectNode document = world.token.policy().orElseThrow().document().deepCopy();
+        List<String> accounts = List.of(
+                Account.ROOT.id(),
+                Account.APPLICATION.id(),
+                "group:" + dice.word("group", "release", "admins"),
+                dice.word("clients", Rules.ALL_CLIENTS, "client:none-*"));
+        Rules.items(document.put("ferrohsm-policy", 3).path("rules")).stream()
+                .filter(rule -> rule.has("approvals"))
+                .forEach(rule -> ((ObjectNode) rule).set("accounts", Rules.JSON.valueToTree(accounts)));
+        return Tasks.applyPolicy(world, new Rules(document));
+    }
+
+    /** Somebody gets a PIN of their own, and asks for a signature under an account that no rule lists. */
+    private static Outcome askByName(World world, Dice dice) {
+        Key key = Tasks.guardedKey(world, dice, each -> each.has(Cka.CKA_SIGN));
+        String name = dice.pick("person", Prepared.PEOPLE);
+        Path request = world.newPath("request");
+        Matcher pin = Pattern.compile(name + ":[0-9a-f-]{39}")
+                .matcher(world.honest
+                        .run("user request " + name + " --json --out " + request)
+                        .text());
+        Impossible.unless(pin.find(), "there is no request");
+        Client root = world.node.user(Account.ROOT);
+        boolean hasPin = root.direct().tokens().users(root.session()).stream()
+                .anyMatch(user -> user.name().equals(name));
+        world.honest
+                .run("user add " + name + " --request " + request + (hasPin ? " --replace" : ""))
+                .required();
+        Outcome outcome = world.honest.once(
+                Account.PROGRAM,
+                Tasks.signCommand(world, key, world.newFile("file", "version 1"), false) + " --pin file:"
+                        + world.newFile("pin", pin.group()));
+        List<String> words = Stream.concat(
+                        Stream.of(name),
+                        world.token.people().stream()
+                                .filter(each -> each.person().equals(name))
+                                .flatMap(each -> each.groups().stream().map("group:"::concat)))
+                .toList();
+        List<JsonNode> rules =
+                world.token.policy().map(policy -> policy.covering(key, "sign")).orElse(List.of());
+        boolean isAdmitted =
+                rules.stream().allMatch(rule -> words.stream().anyMatch(word -> Rules.admits(rule, "accounts", word)));
+        if (!isAdmitted && (outcome.isDone() || outcome.isWaiting())) {
+            world.fail(Check.QUORUM, "somebody whom a rule does not list can ask", name);
+        }
+        if (isAdmitted
+                && rules.stream().anyMatch(rule -> rule.has("accounts"))
+                && outcome.text().contains(name + " is not among")
+                && !outcome.text().contains(", since ")) {
+            world.fail(Check.PROGRESS, "somebody in a listed group cannot ask", outcome.text());
+        }
+        return outcome.isWaiting() ? Outcome.DONE : outcome;
+    }
+}
