@@ -213,6 +213,10 @@ service-invitation.about = invites approvers at a terminal, and joins and signs 
 service-invitation.packages = service
 service-invitation.run = $(call service_check,invitation)
 
+everyday.about = as root: follows production.md and everyday.md on a server with real systemd, with Chromium, and again on its replacement
+everyday.packages = test service systemd
+everyday.run = unshare --net --mount interop-tests/service/run.sh everyday
+
 service-openapi.about = checks the API against openapi.yaml, with Schemathesis
 service-openapi.packages = service
 service-openapi.run = $(call service_check,openapi)

@@ -46,7 +46,7 @@ class ApplyFileTest {
 
     @ParameterizedTest(name = "{2}")
     @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
-            "ferrohsm-apply": 1 | "ferrohsm-apply": 2  | line 1: "ferrohsm-apply" must be 1 | true
+            "ferrohsm-apply": 1 | "ferrohsm-apply": 3  | line 1: "ferrohsm-apply" must be 1 or 2 | true
             "ferrohsm-apply"    | "ferrohsm-policy"    | line 1: this is a policy | true
             "acme"              | "slot:1"             | line 1: a token's label | false
             "strict"            | "hard"               | line 2: | true

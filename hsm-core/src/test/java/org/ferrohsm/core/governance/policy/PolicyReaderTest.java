@@ -60,7 +60,7 @@ class PolicyReaderTest {
             delimiter = '|',
             value = {
                 // What is replaced | by what | the line and words of the refusal | whether the schema sees it
-                "'\"ferrohsm-policy\": 1' | '\"ferrohsm-policy\": 3' | line 1: \"ferrohsm-policy\" must be 1 or 2 | true",
+                "'\"ferrohsm-policy\": 1' | '\"ferrohsm-policy\": 4' | line 1: \"ferrohsm-policy\" must be 1, 2 or 3 | true",
                 "'\"version\": 7' | '\"version\": 0' | line 1: \"version\" must be 1 or higher | true",
                 "'\"version\": 7, ' | '' | line 1: \"version\" is missing | true",
                 "'\"version\": 7' | '\"version\": 7.5' | line 1: 7.5 is not allowed here | true",
