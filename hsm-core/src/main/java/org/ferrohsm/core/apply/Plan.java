@@ -150,7 +150,9 @@ public final class Plan {
         if (unguarded.size() > MOST_UNGUARDED) {
             first.add((unguarded.size() - MOST_UNGUARDED) + " more keys work WITHOUT approval");
         }
-        return Stream.of(gainedFetches, first, lostFetches, uselessRights)
+        boolean concernsClients = Stream.of(Kind.POLICY, Kind.KEY, Kind.CLIENT, Kind.CREDENTIAL)
+                .anyMatch(kind -> !change.steps(kind).isEmpty());
+        return Stream.of(gainedFetches, first, lostFetches, concernsClients ? uselessRights : List.<String>of())
                 .flatMap(List::stream)
                 .toList();
     }

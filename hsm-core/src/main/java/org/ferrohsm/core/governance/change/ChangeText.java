@@ -83,9 +83,11 @@ public record ChangeText(List<Item> items) {
             List<Item> steps = steps(kind);
             if (steps.size() == 1) {
                 parts.add(
-                        kind == Kind.CREDENTIAL
-                                ? "the credential of " + steps.get(0).name()
-                                : "the " + steps.get(0).title());
+                        switch (kind) {
+                            case CREDENTIAL -> "the credential of " + steps.get(0).name();
+                            case PIN -> "the PINs of " + steps.get(0).name();
+                            default -> "the " + steps.get(0).title();
+                        });
             } else if (!steps.isEmpty()) {
                 parts.add(steps.size() + " " + kind + "s");
             }
