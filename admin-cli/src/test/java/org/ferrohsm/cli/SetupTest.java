@@ -62,7 +62,7 @@ class SetupTest extends CliTest {
                 new ObjectMapper().readTree(file("policy.json").toFile()).get("rules");
         for (int rule = 0; rule < 2; rule++) {
             assertEquals(
-                    "[\"client:ci\",\"ann\",\"bob\",\"eve\"]",
+                    "[\"client:*\",\"group:release\"]",
                     rules.get(rule).get("accounts").toString());
         }
         assertApplyAccepts();
@@ -95,7 +95,7 @@ class SetupTest extends CliTest {
         assertEquals(
                 "[\"admins\",\"release\"]", token().at("/people/bob/groups").toString());
         assertEquals(
-                "[\"monitor\",\"suspend\"]", token().at("/people/bob/allow").toString());
+                "[\"monitor\",\"suspend\",\"audit\"]", token().at("/people/bob/allow").toString());
         assertEquals(
                 "https://hsm.example.org",
                 token().at("/clients/ci/jwt/audience").asText());

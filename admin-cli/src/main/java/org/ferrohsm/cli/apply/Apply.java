@@ -22,12 +22,15 @@ import org.ferrohsm.core.admin.ChangeOperations.Declaration;
 import org.ferrohsm.core.admin.ChangeOperations.Mode;
 import org.ferrohsm.core.admin.ChangeOperations.Options;
 import org.ferrohsm.core.admin.ChangeOperations.Outcome;
+import org.ferrohsm.core.admin.ChangeOperations.Status;
 import org.ferrohsm.core.admin.ProtectionOperations.Report;
 import org.ferrohsm.core.apply.DeclaredToken;
 import org.ferrohsm.core.apply.Plan;
 import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.change.ChangeText;
+import org.ferrohsm.core.governance.change.Kind;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.token.TokenLabels;
 import org.jspecify.annotations.Nullable;
@@ -195,7 +198,20 @@ public final class Apply extends Verb {
     private void apply(Hsm hsm, Declaration declaration, Target target, Options options, ApplyReport report) {
         Session session = target.session.orElseThrow();
         new ChangeRun(invocation, hsm, session, target.slot, report)
-                .run(target.outcome, options, each -> hsm.admin().changes().apply(session.handle(), declaration, each));
+                .run(target.outcome, options, each -> {
+            Outcome outcome = hsm.admin().changes().apply(session.handle(), declaration, each);
+            if (hasRemovedApprover(outcome)) {
+                KeptShares.warnings(hsm).forEach(report::add);
+            }
+            return outcome;
+        });
+    }
+
+    private static boolean hasRemovedApprover(Outcome outcome) {
+        return outcome.status() == Status.APPLIED
+                && outcome.text().stream()
+                        .flatMap(text -> ChangeText.decode(text).steps(Kind.APPROVER).stream())
+                        .anyMatch(step -> step.after().isEmpty());
     }
 
     private Target create(Hsm hsm, Target target, ApplyReport report) {

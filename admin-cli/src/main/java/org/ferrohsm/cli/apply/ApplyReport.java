@@ -57,6 +57,7 @@ final class ApplyReport {
         label = token;
         refusal = Optional.empty();
         isCreated = false;
+        results.clear();
         shown = List.of();
         earlierNotes = List.of();
     }

@@ -55,6 +55,7 @@ abstract class LeavingVerb extends TaskVerb {
                                 .argument(name)
                                 .option("--token", other.info().label())
                         + "`."));
+        lines.addAll(KeptShares.warnings(place.hsm()));
         lines.add("If " + name + " knew the shared user PIN or the SO PIN, change it with `"
                 + choice.passOn(ShellCommand.of("ferrohsm token set-pin")) + "`, and --so for the SO PIN.");
         return lines;

@@ -10,7 +10,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -28,9 +27,9 @@ import org.ferrohsm.core.access.Names;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.http.WebDocument;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code setup}, some of which are asked for at a terminal. */
@@ -67,7 +66,7 @@ final class Answers {
     @Nullable
     String administrators;
 
-    @Option(names = "--auditors", paramLabel = "NAMES", description = "who can read the audit log on the pages")
+    @Option(names = "--auditors", paramLabel = "NAMES", description = "who can read the audit log on the pages (default: the administrators)")
     @Nullable
     String auditors;
 
@@ -113,26 +112,8 @@ final class Answers {
     @Nullable
     String owner;
 
-    @Option(
-            names = "--ci-issuer",
-            paramLabel = "URL",
-            description = "the issuer of its JWTs, if you host the platform yourself")
-    @Nullable
-    String ciIssuer;
-
-    @Option(
-            names = "--ci-subject",
-            paramLabel = "TEXT",
-            description =
-                    "the subject of its JWTs, where * matches anything (default: GitHub's environment release, or GitLab's tags v* and branch main)")
-    @Nullable
-    String ciSubject;
-
-    @Option(
-            names = "--ci-claim",
-            paramLabel = "NAME=PATTERN",
-            description = "another claim that its JWTs must have, such as ref=refs/tags/v*; can be repeated")
-    List<String> ciClaims = new ArrayList<>();
+    @Mixin
+    JwtOptions jwt = new JwtOptions();
 
     @Option(
             names = "--chat",
@@ -251,41 +232,20 @@ final class Answers {
                         ci,
                         "What signs releases? github:OWNER/REPO, gitlab:GROUP/PROJECT, token or none",
                         "none",
-                        this::kind)
-                .map(kind -> new CiJob(
-                        kind.platform(),
+                        text -> CiKind.read(text, jwt.subject))
+                .map(kind -> jwt.job(
+                        kind,
                         questions.ask(
                                 "--ci-owner",
                                 owner,
                                 "Who controls that job? They cannot approve its requests",
                                 null,
-                                text -> owner(text, release)),
-                        kind.jwt().map(jwt -> jwt.with(ciIssuer, ciClaims))));
+                                text -> owner(text, release))));
         if (job.isEmpty() && owner != null) {
             throw wrong("--ci-owner needs --ci");
         }
-        if (job.flatMap(CiJob::jwt).isEmpty() && (ciIssuer != null || ciSubject != null || !ciClaims.isEmpty())) {
-            throw wrong("--ci-issuer, --ci-subject and --ci-claim need --ci with github or gitlab");
-        }
-        if (ciIssuer != null && !WebDocument.isSafe(ciIssuer)) {
-            throw wrong("--ci-issuer must be an https:// address");
-        }
+        jwt.check(job);
         return job;
-    }
-
-    private record Kind(CiJob.Platform platform, Optional<CiIdentity> jwt) {}
-
-    private Optional<Kind> kind(String text) {
-        String project = text.substring(text.indexOf(':') + 1);
-        return switch (text.substring(0, text.contains(":") ? text.indexOf(':') + 1 : text.length())) {
-            case "github:" ->
-                Optional.of(new Kind(CiJob.Platform.GITHUB, Optional.of(CiIdentity.github(project, ciSubject))));
-            case "gitlab:" ->
-                Optional.of(new Kind(CiJob.Platform.GITLAB, Optional.of(CiIdentity.gitlab(project, ciSubject))));
-            case "token" -> Optional.of(new Kind(CiJob.Platform.TOKEN, Optional.empty()));
-            case "none" -> Optional.empty();
-            default -> throw wrong("write it like github:acme/app or gitlab:acme/app, or token, or none");
-        };
     }
 
     private String owner(String text, List<String> release) {

@@ -81,7 +81,7 @@ final class ClientFindings {
                     case KMIP -> "client kmip " + client + " --out FOLDER";
                     case JWT -> "client jwt " + client + " OPTIONS";
                     case CERTIFICATE -> "client certificate " + client + " OPTIONS";
-                    case SIGN_INS -> "apply FILE";
+                    case SIGN_INS -> "client renew " + client;
                 });
         String revocation = examination.command("client revoke " + client + " " + id);
         String detail = form == Form.KMIP ? id : end.purpose().callers();
@@ -95,7 +95,8 @@ final class ClientFindings {
                         what + " of the client " + KeyWording.quoted(end.client()))
                 .about((end.client() + " " + form + " " + detail).strip())
                 .advice("replace it with `" + renewal + "`"
-                        + (form == Form.JWT || form == Form.KMIP ? " or `ferrohsm apply FILE`" : "")
+                        + (form == Form.JWT ? ", or with `" + examination.command("client renew " + client) + "` if a file or `project add` has made it" : "")
+                        + (form == Form.KMIP ? " or `ferrohsm apply FILE`" : "")
                         + (form == Form.KMIP ? ". Once it is no longer used, run `" : ". If it is not needed, run `")
                         + revocation + "`")
                 .command(hasLater ? revocation : renewal)
@@ -133,7 +134,7 @@ final class ClientFindings {
                         .reveals(Detail.FILES, FindingKind.SERVICE_ACCOUNT.summary(), "ferrohsm client reissue"));
     }
 
-    /** {@code approver invite} can give the right, but only {@code apply} makes the credential that it needs. */
+    /** {@code approver invite} can give the right, but only a change of {@code apply} or of a task makes the credential that it needs. */
     private static void signIns(Examination examination, TokenDescription token, List<ClientInfo> clients) {
         if (examination.runtime().governance().people(token.id()).all().stream()
                         .anyMatch(key -> key.allow().contains(Right.SUSPEND.toString()))
@@ -145,7 +146,7 @@ final class ClientFindings {
                             FindingKind.SERVICE_ACCOUNT,
                             "the service has no credential for sign-ins, so the people with the right `suspend` cannot open the Keys page")
                     .about(SignInFile.CLIENT)
-                    .command("ferrohsm apply FILE --again");
+                    .command(examination.command("client renew " + SignInFile.CLIENT));
         }
     }
 }

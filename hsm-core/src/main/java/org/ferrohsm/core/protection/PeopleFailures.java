@@ -101,7 +101,7 @@ final class PeopleFailures {
                 .map(Group::name)
                 .map(group -> Condition.SPARE_APPROVER.fails(
                         "nobody in the group \"" + group + "\" is spare, so one lost key ends its quorum",
-                        "add a person with `ferrohsm apply`, or `ferrohsm approver invite NAME --group " + group + "`"))
+                        "add a person with `ferrohsm person add NAME --group " + group + "`"))
                 .toList();
     }
 
