@@ -19,7 +19,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReleasedSetupTest extends EverydayFixture {
     private void applyFilesOf(String release) throws IOException {
         for (String name : List.of("ferrohsm.json", "policy.json")) {
-            Files.copy(Path.of("src/test/resources/released-setup", release, name), folder.resolve(name), StandardCopyOption.REPLACE_EXISTING);
+            Files.copy(
+                    Path.of("src/test/resources/released-setup", release, name),
+                    folder.resolve(name),
+                    StandardCopyOption.REPLACE_EXISTING);
         }
         FAY.writePublicKey(folder);
         setUp();
@@ -50,12 +53,14 @@ class ReleasedSetupTest extends EverydayFixture {
 
         assertExportChangesNothing();
         assertEquals(
-                before.replace("\"client:ci\", \"ann\", \"bob\", \"cy\"", "\"ann\", \"bob\", \"cy\", \"fay\"").replace("\"version\": 1", "\"version\": 4"),
+                before.replace("\"client:ci\", \"ann\", \"bob\", \"cy\"", "\"ann\", \"bob\", \"cy\", \"fay\"")
+                        .replace("\"version\": 1", "\"version\": 4"),
                 Files.readString(folder.resolve("exported/policy.json")));
     }
 
     @Test
-    void a_release_key_that_a_script_has_generated_keeps_its_type_unless_the_products_need_another() throws IOException {
+    void a_release_key_that_a_script_has_generated_keeps_its_type_unless_the_products_need_another()
+            throws IOException {
         operator.hasToken("acme");
         operator.makesKey("ec:P-256", "release");
         writeSetup("");
@@ -65,7 +70,9 @@ class ReleasedSetupTest extends EverydayFixture {
         applies(0, "");
 
         assertHas(exits(0, "key show release" + USER).out(), "ec:P-256");
-        exits(0, "setup --out @/windows --name acme --approvers ann,bob,cy --requesters ann,bob,cy --public-keys @/ --signs windows,git");
+        exits(
+                0,
+                "setup --out @/windows --name acme --approvers ann,bob,cy --requesters ann,bob,cy --public-keys @/ --signs windows,git");
         assertHas(exits(2, "apply @/windows/ferrohsm.json" + SO).err(), "the key release has the type ec:P-256");
     }
 }

@@ -95,7 +95,8 @@ class SetupTest extends CliTest {
         assertEquals(
                 "[\"admins\",\"release\"]", token().at("/people/bob/groups").toString());
         assertEquals(
-                "[\"monitor\",\"suspend\",\"audit\"]", token().at("/people/bob/allow").toString());
+                "[\"monitor\",\"suspend\",\"audit\"]",
+                token().at("/people/bob/allow").toString());
         assertEquals(
                 "https://hsm.example.org",
                 token().at("/clients/ci/jwt/audience").asText());

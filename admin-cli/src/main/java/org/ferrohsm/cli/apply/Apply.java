@@ -197,8 +197,7 @@ public final class Apply extends Verb {
 
     private void apply(Hsm hsm, Declaration declaration, Target target, Options options, ApplyReport report) {
         Session session = target.session.orElseThrow();
-        new ChangeRun(invocation, hsm, session, target.slot, report)
-                .run(target.outcome, options, each -> {
+        new ChangeRun(invocation, hsm, session, target.slot, report).run(target.outcome, options, each -> {
             Outcome outcome = hsm.admin().changes().apply(session.handle(), declaration, each);
             if (hasRemovedApprover(outcome)) {
                 KeptShares.warnings(hsm).forEach(report::add);

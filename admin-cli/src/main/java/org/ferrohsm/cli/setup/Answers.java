@@ -66,7 +66,10 @@ final class Answers {
     @Nullable
     String administrators;
 
-    @Option(names = "--auditors", paramLabel = "NAMES", description = "who can read the audit log on the pages (default: the administrators)")
+    @Option(
+            names = "--auditors",
+            paramLabel = "NAMES",
+            description = "who can read the audit log on the pages (default: the administrators)")
     @Nullable
     String auditors;
 

@@ -95,7 +95,10 @@ final class ClientFindings {
                         what + " of the client " + KeyWording.quoted(end.client()))
                 .about((end.client() + " " + form + " " + detail).strip())
                 .advice("replace it with `" + renewal + "`"
-                        + (form == Form.JWT ? ", or with `" + examination.command("client renew " + client) + "` if a file or `project add` has made it" : "")
+                        + (form == Form.JWT
+                                ? ", or with `" + examination.command("client renew " + client)
+                                        + "` if a file or `project add` has made it"
+                                : "")
                         + (form == Form.KMIP ? " or `ferrohsm apply FILE`" : "")
                         + (form == Form.KMIP ? ". Once it is no longer used, run `" : ". If it is not needed, run `")
                         + revocation + "`")

@@ -84,7 +84,8 @@ public record ChangeText(List<Item> items) {
             if (steps.size() == 1) {
                 parts.add(
                         switch (kind) {
-                            case CREDENTIAL -> "the credential of " + steps.get(0).name();
+                            case CREDENTIAL ->
+                                "the credential of " + steps.get(0).name();
                             case PIN -> "the PINs of " + steps.get(0).name();
                             default -> "the " + steps.get(0).title();
                         });
