@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.approval.Digests;
@@ -89,12 +90,24 @@ public record ChangeText(List<Item> items) {
                             case PIN -> "the PINs of " + steps.get(0).name();
                             default -> "the " + steps.get(0).title();
                         });
+            } else if (kind == Kind.APPROVER && !steps.isEmpty()) {
+                parts.add(peopleOf(steps));
             } else if (!steps.isEmpty()) {
                 parts.add(steps.size() + " " + kind + "s");
             }
         }
         String last = parts.isEmpty() ? "nothing" : parts.remove(parts.size() - 1);
         return "apply a change to " + (parts.isEmpty() ? "" : String.join(", ", parts) + " and ") + last;
+    }
+
+    /** Each item is a key, and a person often has a passkey and a key file. */
+    private static String peopleOf(List<Item> keys) {
+        List<String> people = keys.stream()
+                .flatMap(key -> Stream.concat(key.before().stream(), key.after().stream()))
+                .flatMap(fields -> fields.values().getOrDefault("person", List.of()).stream())
+                .distinct()
+                .toList();
+        return people.size() == 1 ? "the approver " + people.get(0) : people.size() + " approvers";
     }
 
     /** What a request for this change has as its data. */

@@ -128,6 +128,20 @@ class DifferenceTest {
         assertFault(Fault.DATA_INVALID, () -> Difference.of(request, Optional.of(text)), "must not be approved");
     }
 
+    @ParameterizedTest
+    @CsvSource({"ann ann bob bob eve, 3 approvers", "ann ann, the approver ann"})
+    void a_summary_counts_people_and_not_their_keys(String owners, String counted) {
+        List<String> people = List.of(owners.split(" ", -1));
+        List<Item> keys = IntStream.range(0, people.size())
+                .mapToObj(at -> new Item(
+                        Kind.APPROVER,
+                        "key-" + at,
+                        Optional.empty(),
+                        Optional.of(Fields.NONE.with("person", people.get(at)))))
+                .toList();
+        assertEquals("apply a change to " + counted, new ChangeText(keys).summary());
+    }
+
     @Test
     void a_change_without_its_text_cannot_be_shown() {
         assertFault(
