@@ -96,6 +96,7 @@ def approve_release():
     olga.goto(waiting["page"])
     see(olga, "You cannot vote on your own request")
     bob = newcomer(waiting["page"])
+    assert "".join(bob.locator("code.checksum").inner_text().split()) == hashlib.sha256(b"release").hexdigest()
     press(bob, "I only have its checksum")
     for data, verdict in (b"other", "does not match this checksum"), (b"release", "matches this checksum"):
         enter(bob, "Checksum", hashlib.sha256(data).hexdigest() + "  release.tar")

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.core.admin.ClientKeyOperations.ListedFile;
 import org.ferrohsm.core.admin.ClientKeyOperations.RequestedFiles;
+import org.ferrohsm.core.admin.DataChecksum;
 import org.ferrohsm.core.admin.JobOrigin;
 import org.ferrohsm.core.admin.KeyFingerprint;
 import org.ferrohsm.core.ck.Ckm;
@@ -150,6 +151,7 @@ final class RequestLines {
 
     private void addContent(List<String> difference, Optional<String> comparison) {
         addItems("Changes", difference);
+        DataChecksum.in(request.description()).ifPresent(checksum -> add("Checksum", checksum));
         byte[] data = request.subject().data();
         if (data == null) {
             comparison.ifPresent(verdict -> add("Data", "any; it " + verdict));

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.ferrohsm.audit.record.Actor;
+import org.ferrohsm.core.admin.DataChecksum;
 import org.ferrohsm.core.admin.JobOrigin;
 import org.ferrohsm.core.admin.KeyFingerprint;
 import org.ferrohsm.core.ck.Ckm;
@@ -122,6 +123,7 @@ final class RequestText {
             fields.put("key", subject.object() + " version " + subject.objectVersion());
         }
         KeyFingerprint.in(request.description()).ifPresent(hash -> fields.put("publicKeySha256", hash));
+        DataChecksum.in(request.description()).ifPresent(checksum -> fields.put("checksum", checksum));
         if (subject.mechanism() != null) {
             fields.put("mechanism", Ckm.name(subject.mechanism()));
         }

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.KeyDetails;
+import org.ferrohsm.core.admin.DataChecksum;
 import org.ferrohsm.core.admin.JobOrigin;
 import org.ferrohsm.core.admin.KeyFingerprint;
 import org.ferrohsm.core.attribute.AttributeSet;
@@ -286,11 +287,16 @@ public record GovernedAction(
     String forRequest(@Nullable Long uses) {
         String text = describe(uses != null);
         Optional<String> fingerprint = fingerprint();
-        if (text == null && remarks.isEmpty() && fingerprint.isEmpty()) {
+        List<String> shown = remarks.stream()
+                .filter(remark -> uses == null || !DataChecksum.isRemark(remark))
+                .toList();
+        if (text == null && shown.isEmpty() && fingerprint.isEmpty()) {
             return null;
         }
         String action = Objects.requireNonNullElseGet(text, () -> uses == null ? once() : activation(uses));
-        String noted = action + remarks.stream().map("; "::concat).collect(Collectors.joining());
+        String noted = Stream.concat(Stream.of(action), shown.stream())
+                .map(DataChecksum::notEndingWithOne)
+                .collect(Collectors.joining("; "));
         if (noted.getBytes(StandardCharsets.UTF_8).length > LONGEST_DESCRIPTION) {
             throw Fault.DATA_LEN_RANGE.because("this is too much to show to approvers in one request: do it in parts");
         }

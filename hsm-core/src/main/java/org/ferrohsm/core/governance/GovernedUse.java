@@ -10,10 +10,13 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.core.admin.DataChecksum;
+import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.approval.Digests;
+import org.ferrohsm.core.governance.approval.InputChecksum;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.content.SignedInput;
 import org.ferrohsm.core.governance.module.Message;
@@ -53,6 +56,9 @@ public final class GovernedUse implements Lease {
 
     /** Null unless it is a signature. */
     private @Nullable SignedInput input;
+
+    /** Null unless a private key signs. */
+    private @Nullable InputChecksum checksum;
 
     private boolean isDescribed;
     private boolean isDeferred;
@@ -99,6 +105,11 @@ public final class GovernedUse implements Lease {
     /** Hands the data to {@code signed}, and tells approvers what that makes of them. */
     public GovernedUse signing(@Nullable SignedInput signed) {
         input = signed;
+        HsmObject key = action.key();
+        Long mechanism = action.mechanism();
+        if (signed != null && mechanism != null && key != null && key.objectClass() == Cko.CKO_PRIVATE_KEY) {
+            checksum = new InputChecksum(mechanism);
+        }
         return this;
     }
 
@@ -150,6 +161,9 @@ public final class GovernedUse implements Lease {
         data.update(part);
         if (input != null) {
             input.add(part);
+        }
+        if (checksum != null) {
+            checksum.add(part);
         }
         if (parts != null) {
             parts.add(part);
@@ -287,8 +301,14 @@ public final class GovernedUse implements Lease {
     private void describe(SignedInput signed) {
         Optional<String> certificate = signed.ordinaryDer()
                 .flatMap(der -> governance.signedCertificates().describe(action, der));
-        certificate.ifPresentOrElse(this::describedAs, () -> signed.effect().ifPresent(this::toMake));
+        Optional<String> effect = certificate.isPresent() ? Optional.empty() : signed.effect();
+        certificate.ifPresent(this::describedAs);
+        effect.ifPresent(this::toMake);
         isCertificate = certificate.isPresent();
+        // An equal checksum would suggest that it is an ordinary signature of the approver's file.
+        if (checksum != null && !isCertificate && effect.isEmpty()) {
+            checksum.end().map(DataChecksum::remark).ifPresent(this::noting);
+        }
     }
 
     @Override

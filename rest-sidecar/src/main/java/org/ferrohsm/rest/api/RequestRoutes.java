@@ -9,6 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import org.ferrohsm.core.admin.DataChecksum;
 import org.ferrohsm.core.admin.JobOrigin;
 import org.ferrohsm.core.admin.JobOrigin.Part;
 import org.ferrohsm.core.admin.KeyFingerprint;
@@ -152,7 +153,7 @@ public record RequestRoutes(ServiceOperations service) {
                 .put("key", request.key())
                 .put("mechanism", request.mechanism())
                 .put("requester", request.requester())
-                .put("description", KeyFingerprint.without(request.description()))
+                .put("description", DataChecksum.without(request.description()))
                 .put("purpose", request.purpose())
                 .put("quorum", request.quorum())
                 .put("allowsPasskeys", request.allowsPasskeys())
@@ -169,6 +170,7 @@ public record RequestRoutes(ServiceOperations service) {
                                 : List.of(request.tags().split(",", -1))));
         JobOrigin.in(request.description()).ifPresent(origin -> view.set("job", job(origin)));
         KeyFingerprint.in(request.description()).ifPresent(hash -> view.put("publicKeySha256", hash));
+        DataChecksum.in(request.description()).ifPresent(checksum -> view.put("checksum", checksum));
         request.dataDigest()
                 .ifPresent(digest -> view.put("dataDigest", HexFormat.of().formatHex(digest)));
         view.set(

@@ -1646,6 +1646,7 @@ components:
         reason: {type: string}
         digest: {type: string, description: "What votes sign, in hexadecimal."}
         dataDigest: {type: string, description: "See docs/spec/approval.md. This is not what sha256sum prints."}
+        checksum: {type: string, description: "For one ordinary signature, the digest that the caller has sent, or the SHA-256 of its data, in hexadecimal."}
         publicKeySha256: {type: string, description: "The SHA-256 of the key's SubjectPublicKeyInfo, in hexadecimal. Only a request about one private key has it."}
         job: {$ref: '#/components/schemas/Job'}
         votes: {type: array, items: {$ref: '#/components/schemas/Vote'}}

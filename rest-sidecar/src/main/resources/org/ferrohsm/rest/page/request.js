@@ -10,7 +10,7 @@ import { fileList } from './filelist.js';
 import { jobFacts } from './job.js';
 import { canUsePasskeys, created, signVote } from './passkey.js';
 import { isPerson } from './session.js';
-import { backLink, capital, count, difference, said, sentence } from './words.js';
+import { backLink, capital, checksumBlock, count, difference, said, sentence } from './words.js';
 
 /**
  * @import { Comparison } from './comparison.js'
@@ -21,7 +21,7 @@ import { backLink, capital, count, difference, said, sentence } from './words.js
  * @typedef {{
  *   id: string, state: keyof typeof STATES, role: 'requester' | 'approver' | 'voted' | 'onlooker',
  *   headline: string, description: string, askedBy: string, origin?: string, job?: Job, missing: string, purpose: string, reason: string, requester: string,
- *   operation: string, key: string, tags: string[], mechanism: string, digest: string, dataDigest?: string, publicKeySha256?: string,
+ *   operation: string, key: string, tags: string[], mechanism: string, digest: string, dataDigest?: string, checksum?: string, publicKeySha256?: string,
  *   opened: string, until: string, usableFor: number, difference: DifferenceLine[], unreadable?: string,
  *   votes: { approver: string, verdict: Verdict, time: string, comment?: string }[],
  *   allowsPasskeys: boolean, passkeys: { person: string, origin: string, id: string }[],
@@ -275,6 +275,7 @@ export async function requestPage(me, id, list) {
         State: [stateBadge(request), whyClosed(request) && h('div', whyClosed(request), '.')],
         From: request.origin && [request.job ? jobFacts(request.job) : sentence(request.origin), h('div.quiet.fine', 'Checked by the service.')],
         Says: request.purpose && [said(request.purpose), h('div.quiet.fine', 'Their own words, not checked.')],
+        Checksum: request.checksum && [checksumBlock(request.checksum), h('div.quiet.fine', `Of what is signed. Compare it with sha${4 * request.checksum.length}sum of your file.`)],
         Data: check,
         Votes: votes(request, Boolean(files || check)),
         Time: deadline(request),

@@ -12,8 +12,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.ferrohsm.core.admin.AuditEvents.Phrase;
+import org.ferrohsm.core.admin.DataChecksum;
 import org.ferrohsm.core.admin.JobOrigin;
-import org.ferrohsm.core.admin.KeyFingerprint;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.governance.people.Approver;
 import org.ferrohsm.core.governance.people.People;
@@ -45,7 +45,7 @@ public final class RequestWording {
             return ofRestore.get();
         }
         if (request.description() != null && !request.description().isEmpty()) {
-            String action = JobOrigin.actionIn(KeyFingerprint.without(request.description()));
+            String action = JobOrigin.actionIn(DataChecksum.without(request.description()));
             // The key's hash is for the comparison of a file, and tells people nothing.
             return Objects.equals(request.subject().mechanism(), Ckm.CKM_ML_DSA_EXTERNAL_MU)
                     ? action.replaceFirst(", with tr [0-9a-f]{128}$", "")
