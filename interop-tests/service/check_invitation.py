@@ -2,41 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """An officer at a terminal invites people, who join in Chromium with virtual passkeys. Screenshots go to target/service/pages."""
 import json
-import os
-import pty
 import re
-import select
-import subprocess
 
 from playwright.sync_api import sync_playwright
 
 from browser import Browser, press
 from machine import NEEDS_APPROVAL, SO, Machine
-
-FINGERPRINT = r"(?<=Fingerprint: )[0-9a-f ]{29}"
-
-
-class Terminal:
-    """A command that somebody watches and answers."""
-
-    def __init__(self, command):
-        self.keyboard, screen = pty.openpty()
-        self.process = machine.start("sh", "-c", "exec " + command, stdin=screen, stdout=screen, stderr=subprocess.STDOUT)
-        os.close(screen)
-        self.unread = ""
-
-    def shows(self, pattern):
-        while not (found := re.search(pattern, self.unread)):
-            assert select.select([self.keyboard], [], [], 300)[0], f"no {pattern} in: {self.unread}"
-            text = os.read(self.keyboard, 4096).decode()
-            print(text, end="", flush=True)
-            self.unread += text
-        self.unread = self.unread[found.end():]
-        return found[0].strip()
-
-    def answer(self, prompt, text):
-        self.shows(prompt)
-        os.write(self.keyboard, text.encode() + b"\n")
+from terminal import FINGERPRINT, Terminal
 
 
 def see(page, text, picture=None):
@@ -54,7 +26,7 @@ def fingerprint(page):
 
 
 def invite_with_both_keys():
-    officer = Terminal(f"ferrohsm approver invite ann --group release {SO}")
+    officer = Terminal(machine.start, f"ferrohsm approver invite ann --group release {SO}")
     link = officer.shows(r"http\S+\s")
     ann = browser.open(link)
     see(ann, "Create a passkey", "invitation")
@@ -68,7 +40,7 @@ def invite_with_both_keys():
 
     officer.answer("fingerprint of ann's passkey", "yes")
     officer.shows("six groups of four")
-    laptop = Terminal(f"ferrohsm approver join '{link}' --passphrase env:PASSPHRASE")
+    laptop = Terminal(machine.start, f"ferrohsm approver join '{link}' --passphrase env:PASSPHRASE")
     spoken = laptop.shows(FINGERPRINT)
     ann.reload()
     officer.answer("fingerprint of ann's passkey", fingerprint(ann))
@@ -133,14 +105,14 @@ def start_a_token_from_a_file():
         "ferrohsm-policy": 1, "version": 1, "default": "allow", "administration": {"approvals": [{"group": "admins", "count": 2}]}}))
     (machine.home / "acme.json").write_text(json.dumps({"ferrohsm-apply": 1, "tokens": {"acme": {"policy": "acme-policy.json", "people": {
         "cleo": {"groups": ["admins"]}, "dan": {"groups": ["admins"]}, "eva": {"allow": ["audit"]}}}}}))
-    officer = Terminal(f"ferrohsm apply acme.json --wait {SO} --pin env:PIN")
+    officer = Terminal(machine.start, f"ferrohsm apply acme.json --wait {SO} --pin env:PIN")
     links = [officer.shows(r"http\S+/invitation/\S+\s") for _ in range(3)]
     eva = browser.open(links[2])
     press(eva, "Create a passkey")
     officer.answer("fingerprint of eva's passkey", fingerprint(eva))
     laptops = []
     for name, link in zip(("cleo", "dan"), links[:2], strict=True):
-        laptops.append(Terminal(f"ferrohsm approver join '{link}' --passphrase env:PASSPHRASE"))
+        laptops.append(Terminal(machine.start, f"ferrohsm approver join '{link}' --passphrase env:PASSPHRASE"))
         officer.answer(f"fingerprint of {name}'s key file", laptops[-1].shows(FINGERPRINT))
     for laptop in laptops:
         laptop.shows("first change needs your vote")

@@ -72,7 +72,7 @@ public final class PlainText {
             while (width(rest) > columns) {
                 int end = fitting(rest, columns);
                 int space = rest.lastIndexOf(' ', end);
-                int cut = space > end / 2 ? space : end;
+                int cut = space > end / 3 ? space : end;
                 lines.add(rest.substring(0, cut));
                 rest = rest.substring(cut == space ? cut + 1 : cut);
             }
