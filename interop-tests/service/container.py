@@ -53,7 +53,8 @@ class Container:
     def start(self, *words, **options):
         """Starts a command as root, in root's folder."""
         return subprocess.Popen(
-            ["nsenter", "-t", self.init, "-a", "env", "-i", "-C", "/root", "HOME=/root", "LC_ALL=C.UTF-8", f"PATH={PATH}", *words], **options)
+            ["nsenter", "-t", self.init, "-a", "env", "-i", "-C", "/root", "HOME=/root", "LC_ALL=C.UTF-8", f"PATH={PATH}", *words],
+            **options)
 
     def lose(self):
         """Cuts the power."""

@@ -167,7 +167,7 @@ record PersonTasks(TaskDraft draft) {
         ApprovalTerms terms = rule.approval();
         return terms != null
                 && groups.stream()
-                        .filter(terms.quorum().counts()::containsKey)
+                        .filter(group -> terms.quorum().counts().containsKey(group))
                         .map(draft.held.people::members)
                         .anyMatch(
                                 members -> !members.isEmpty() && rule.accounts().containsAll(members));

@@ -24,6 +24,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.bouncycastle.bcpg.ContainedPacket;
@@ -371,7 +372,9 @@ class OpenPgpKeysTest {
                     .put(Cka.CKA_CLASS, Cko.CKO_PRIVATE_KEY)
                     .build())[0];
             HsmException waits = assertThrows(HsmException.class, () -> session.destroy(key));
-            says(node.run("approval show {}", waits.request()), "never renew or revoke " + name);
+            says(
+                    node.run("approval show {}", Objects.requireNonNull(waits.request())),
+                    "never renew or revoke " + name);
         }
     }
 
