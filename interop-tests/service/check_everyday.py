@@ -12,6 +12,7 @@ import shutil
 import socket
 import subprocess
 import tempfile
+import time
 from pathlib import Path
 
 from playwright.sync_api import expect, sync_playwright
@@ -23,6 +24,7 @@ from terminal import FINGERPRINT, Terminal
 
 URL = "https://hsm.example.org:8443"
 REQUEST = URL + r"/#/requests/[0-9a-f-]{36}"
+PROBLEMS_FOUND = 15
 SO_PIN, USER_PIN = "97531864", "24681357"
 # Besides one fingerprint for each key that a person brings.
 ANSWERS = 14
@@ -52,6 +54,10 @@ def officer(command):
     terminal = root(command)
     terminal.answer("SO PIN[^\n]*:", SO_PIN)
     return terminal
+
+
+def doctor():
+    return root("ferrohsm doctor").ends(0, PROBLEMS_FOUND)
 
 
 def vote(link, *names):
@@ -112,6 +118,8 @@ def release(token, key, *voters):
     for name in voters:
         page = pages[name]
         page.goto(link)
+        # Until the new request has loaded, the page still has the input of the last one.
+        page.reload()
         page.locator("input[type=file]").first.set_input_files(desk / "SHA256SUMS")
         browser.see(page, "matches")
         if "everyday-release" not in browser.photographed:
@@ -198,7 +206,7 @@ def export_public_key(key):
 
 def add_project(name, owner, *voters):
     screen = approved(officer(f"ferrohsm project add {name} --ci token --ci-owner {owner} --signs files --wait"), f"everyday-add-{name}")
-    assert re.search(rf"(?m)^[^\n]*\b{name}\b[^\n]*: protected", screen) and "Warning" not in screen
+    assert ": protected" in screen and not re.search("NOT protected|WITHOUT|Warning", screen)
     take(f"{name}.token")
     export_public_key(name)
     release(f"{name}.token", name, *voters)
@@ -207,11 +215,16 @@ def add_project(name, owner, *voters):
 def replace_shares(screen, holder):
     """Follows the advice of the command by which a holder has left."""
     assert f"{holder} has been removed from the token, but still holds a share" in screen
-    assert "still holds a share" in root("ferrohsm doctor").ends(0, 1)
+    assert "still holds a share" in doctor()
     rotate = root(re.search(r"ferrohsm seal rotate [^\r\n`]*--wait", screen)[0])
     advised = re.search(r"ferrohsm backup verify [^\r\n`]*", approved(rotate))[0]
     root(advised).ends()
-    assert "still holds a share" not in root("ferrohsm doctor").ends(0, 1)
+    # The daemon notices within a minute that the new shares have been tried.
+    for _ in range(30):
+        if "ERROR" not in (report := doctor()):
+            break
+        time.sleep(5)
+    assert not re.search("ERROR|still holds a share", report)
 
 
 def ask_under_an_own_pin(name):
@@ -222,7 +235,7 @@ def ask_under_an_own_pin(name):
     login = f"env PIN={pin} ferrohsm"
     approved(root(f"{login} key export release-openpgp --format openpgp --user-id 'Acme <release@example.org>' --out release.asc"
                   " --pin env:PIN --wait"))
-    approved(root(f"{login} openpgp renew release-openpgp --valid-for 2y --out renewed.asc --pin env:PIN --wait"))
+    approved(root(f"{login} openpgp renew release-openpgp --expires 2y --out renewed.asc --pin env:PIN --wait"))
     root(f"env PIN={USER_PIN} ferrohsm key sign release --in release.asc --out shared.sig --pin env:PIN").ends(8)
 
 
@@ -273,7 +286,7 @@ def on_the_replacement():
         pages[name].reload()
         press(pages[name], "Sign in with passkey")
         pages[name].get_by_role("button", name="Sign out").wait_for()
-    review = re.search(r"approval \w+ ([0-9a-f-]{36})", root("ferrohsm doctor").ends(0, 1))[1]
+    review = re.search(r"approval \w+ ([0-9a-f-]{36})", doctor())[1]
     browser.visit(pages["bob"], f"requests/{review}", "restore", "replacement-review")
     vote(f"{URL}/#/requests/{review}", "bob", "eve")
     release("ci.token", "release", "fay", "bob")

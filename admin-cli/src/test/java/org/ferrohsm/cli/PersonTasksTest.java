@@ -100,6 +100,8 @@ class PersonTasksTest extends EverydayFixture {
 
         assertHas(invited.out() + invited.err(), "Send fay this link", "cannot be requested until");
         assertEquals(List.of(), column("approval list", "id"));
+        assertHas(exits(0, "person remove fay" + SO).out(), "Cancelled the invitation of fay");
+        assertHas(exits(2, "person replace ann fay --public @/ann.key.pub" + SO).err(), "that key is ann's");
     }
 
     @Test
@@ -108,7 +110,7 @@ class PersonTasksTest extends EverydayFixture {
         exits(17, "person remove ann" + SO);
         ANN.votes(operator, Verdict.DENY);
 
-        assertHas(exits(8, "person remove ann" + SO).out(), "`ferrohsm approver remove ann --person`");
+        assertHas(exits(8, "person remove ann" + SO).out(), "run `ferrohsm approver remove ann --person`,");
 
         task("approver remove ann --person");
         assertHas(task("person remove ann"), "~ client sign-ins: owners ann → bob");

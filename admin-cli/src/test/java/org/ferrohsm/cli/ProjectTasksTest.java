@@ -47,7 +47,20 @@ class ProjectTasksTest extends EverydayFixture {
                         .toList());
         assertHas(exits(0, "project remove plugin" + SO).out(), "Nothing to change");
         assertHas(exits(2, ADD + SO).err(), "there is a key plugin already");
+        assertHas(
+                exits(2, "project add plugin --ci token --ci-owner dev --key plugin" + SO)
+                        .err(),
+                "`ferrohsm key resume plugin`");
         assertHas(task("project remove ci"), "The key release stays active");
+    }
+
+    @Test
+    void a_key_that_another_client_can_sign_with_stays_active() throws IOException {
+        setUpServer();
+        task(ADD);
+        task("client add wide --owner dev --allow sign --keys plu*");
+
+        assertHas(task("project remove plugin"), "The key plugin stays active, for another client");
     }
 
     @Test
@@ -58,7 +71,7 @@ class ProjectTasksTest extends EverydayFixture {
         BOB.votes(operator, Verdict.APPROVE);
         CY.votes(operator, Verdict.APPROVE);
 
-        exits(17, ADD + other);
+        assertHas(exits(17, ADD + other).out(), "for another change has been closed");
 
         assertFalse(Files.exists(folder.resolve("plugin.token")));
     }

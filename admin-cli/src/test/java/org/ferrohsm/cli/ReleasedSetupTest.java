@@ -63,7 +63,7 @@ class ReleasedSetupTest extends EverydayFixture {
             throws IOException {
         operator.hasToken("acme");
         operator.makesKey("ec:P-256", "release");
-        writeSetup("");
+        writeSetup("--ci none");
 
         assertHas(texts(applies(17, "").get("notes")).toString(), "keeps the type ec:P-256");
         approve();

@@ -28,6 +28,8 @@ final class WrittenValues {
     private static final String PIN = "ferrohsm.pin";
     private static final String ADVICE = ", so the PIN was not tried. A PIN in env:NAME or file:PATH is taken as it is";
 
+    private static final String TRAILING = "must not end with a blank or a line break";
+
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{[\\w.-]+}");
     /** Expressions, and the encrypted values of Spring Cloud and Jasypt. */
     private static final Pattern UNEVALUATED = Pattern.compile("#\\{.*}|\\{cipher}.*|ENC\\(.*\\)");
@@ -78,7 +80,11 @@ final class WrittenValues {
     private static @Nullable String problem(Object value, @Nullable Origin origin, boolean isPin) {
         String text = value.toString();
         if (value instanceof CharSequence) {
-            return isPin ? line(origin).map(line -> problem(text, line)).orElse(null) : null;
+            return isPin
+                    ? line(origin)
+                            .map(line -> problem(text, line))
+                            .orElseGet(() -> text.matches("(?s).*\\R") ? TRAILING : null)
+                    : null;
         }
         // A number from anywhere but a file, such as a configuration server, may have been YAML too.
         Pattern asWritten = Pattern.compile("(^|\\s|\":)" + Pattern.quote(text) + "($|[\\s,}])");
@@ -89,7 +95,7 @@ final class WrittenValues {
 
     private static @Nullable String problem(String text, String line) {
         if (text.matches("(?s).*\\s") && !line.contains(text + "'") && !line.contains(text + "\"")) {
-            return "must not end with a blank or a line break";
+            return TRAILING;
         }
         if (text.matches("([\"']).*\\1") && line.endsWith(text)) {
             return "must not have quotes in this file, where they become part of the value";

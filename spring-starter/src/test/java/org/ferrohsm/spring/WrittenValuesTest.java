@@ -110,6 +110,13 @@ class WrittenValuesTest {
         assertTrue(refusal(environment).contains("ferrohsm.pin must be put in quotes"));
     }
 
+    @Test
+    void a_variable_that_ends_with_a_line_break_is_not_tried_as_the_pin() throws IOException {
+        StandardEnvironment environment = environment("yaml", "ferrohsm.pin: ${HSM_PIN}");
+        environment.getPropertySources().addLast(new MapPropertySource("secret", Map.of("HSM_PIN", "24681357\n")));
+        assertTrue(refusal(environment).contains("HSM_PIN must not end with a blank or a line break"));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"ferrohsm.token", "ferrohsm.ssl.bundle.web.key"})
     void a_label_that_yaml_changes_chooses_nothing_else(String name) throws IOException {

@@ -30,11 +30,11 @@ abstract class LeavingVerb extends TaskVerb {
 
     @Override
     final String afterDenial() {
-        return "Ask anew with --again. If the person who leaves has denied it, first run `"
+        return "Ask anew with --again. If the person who leaves has denied it, first run "
                 + choice.passOn(ShellCommand.of("ferrohsm approver remove")
                         .argument(name)
                         .option("--person"))
-                + "`, which they cannot stop.";
+                + ", which they cannot stop.";
     }
 
     @Override
@@ -50,14 +50,16 @@ abstract class LeavingVerb extends TaskVerb {
                 .filter(other -> other.slot() != place.token().slot())
                 .filter(other ->
                         !Newcomer.keysOf(name, new Place(place.hsm(), other)).isEmpty())
-                .forEach(other -> lines.add("Warning: " + name + " is also an approver of another token. Run `"
+                .forEach(other -> lines.add("Warning: " + name + " is also an approver of another token. Run "
                         + ShellCommand.of("ferrohsm person remove")
                                 .argument(name)
                                 .option("--token", other.info().label())
-                        + "`."));
+                        + "."));
         lines.addAll(KeptShares.warnings(place.hsm()));
-        lines.add("If " + name + " knew the shared user PIN or the SO PIN, change it with `"
-                + choice.passOn(ShellCommand.of("ferrohsm token set-pin")) + "`, and --so for the SO PIN.");
+        lines.add(
+                "If " + name + " knew the shared user PIN or the SO PIN, change it with "
+                        + choice.passOn(ShellCommand.of("ferrohsm token set-pin"))
+                        + ", and --so for the SO PIN. If they have made or seen API tokens of other clients, replace those with `ferrohsm client renew` and `ferrohsm client revoke`.");
         return lines;
     }
 }

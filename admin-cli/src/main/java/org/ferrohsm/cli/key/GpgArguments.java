@@ -4,14 +4,12 @@ package org.ferrohsm.cli.key;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -28,9 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A command line and its file of options, read as gpg reads them. */
 final class GpgArguments {
-    /** gpg takes the first that exists. The version is the one that the script reports. */
-    private static final List<String> FILES = List.of("gpg.conf-2.2.40", "gpg.conf-2.2", "gpg.conf-2", "gpg.conf");
-
     private record Given(GpgOption option, String value, boolean isFromFile) {}
 
     private final List<Given> options = new ArrayList<>();
@@ -94,11 +89,11 @@ final class GpgArguments {
         options.add(new Given(option, value, false));
     }
 
-    /** Puts the options of {@code --options} or of gpg.conf before those of the line. For a signature, it refuses what it cannot follow. */
-    void readFile(Map<String, String> environment) {
+    /** Puts the options of {@code --options} before those of the line. Scripts rely on gpg.conf not being read. For a signature, it refuses what it cannot follow. */
+    void readFile() {
         Optional<Path> found = file != null || has("no-options")
                 ? Optional.empty()
-                : value("options").map(Path::of).or(() -> usualFile(environment));
+                : value("options").map(Path::of);
         if (found.isEmpty()) {
             return;
         }
@@ -116,30 +111,13 @@ final class GpgArguments {
                     .orElse(Optional.of("is unknown to ferrohsm-gpg"));
             if (obstacle.isPresent() && signs) {
                 throw usage("the option " + PlainText.quoted(parts[0]) + " in line " + (i + 1) + " of " + file + " "
-                        + obstacle.get() + ": change that line, or "
-                        + (has("options")
-                                ? "leave out --options"
-                                : "sign without the file by --no-options or another GNUPGHOME"));
+                        + obstacle.get() + ": change that line, or leave out --options");
             }
             if (obstacle.isEmpty() && !option.get().kind().isCommand()) {
                 read.add(new Given(option.get(), parts.length == 1 ? "" : unquoted(parts[1]), true));
             }
         }
         options.addAll(0, read);
-    }
-
-    private Optional<Path> usualFile(Map<String, String> environment) {
-        return value("homedir")
-                .or(() -> Optional.ofNullable(environment.get("GNUPGHOME")))
-                .filter(folder -> !folder.isEmpty())
-                .or(() -> Optional.of("~/.gnupg"))
-                .flatMap(folder -> folder.startsWith("~/")
-                        ? Optional.ofNullable(environment.get("HOME")).map(home -> home + folder.substring(1))
-                        : Optional.of(folder))
-                .flatMap(folder -> FILES.stream()
-                        .map(name -> Path.of(folder, name))
-                        .filter(Files::exists)
-                        .findFirst());
     }
 
     /** Why a line of a file cannot be followed. gpg takes {@code fingerprint} there as an option of listings. */

@@ -35,13 +35,13 @@ record GpgOption(List<String> names, boolean takesValue, Kind kind) {
         /** The stand-in follows it when it signs. */
         FOLLOWED("""
                 local-user|sign-with|u= default-key= output|o= armor|armour|a no-armor|no-armour digest-algo= textmode|t no-textmode
-                yes no status-fd= status-file= passphrase-fd= passphrase-file= homedir= options= no-options
+                yes no status-fd= status-file= passphrase-fd= passphrase-file= options= no-options
                 personal-digest-preferences|personal-digest-prefs= weak-digest="""),
         /** It changes nothing that a verifier would see. */
         HARMLESS("""
                 batch no-batch quiet|q verbose|v no-verbose no-tty no-greeting no-secmem-warning no-permission-warning use-agent
                 no-use-agent no-autostart pinentry-mode= passphrase= passphrase-repeat= no-symkey-cache
-                keyring= primary-keyring= secret-keyring= no-default-keyring no-keyring trustdb-name=
+                homedir= keyring= primary-keyring= secret-keyring= no-default-keyring no-keyring trustdb-name=
                 trust-model= always-trust trusted-key= auto-check-trustdb no-auto-check-trustdb lock-once lock-multiple lock-never
                 no-random-seed-file no-sig-cache list-options= verify-options= keyid-format= with-colons fixed-list-mode
                 with-fingerprint with-subkey-fingerprints|with-subkey-fingerprint with-keygrip with-secret show-policy-url

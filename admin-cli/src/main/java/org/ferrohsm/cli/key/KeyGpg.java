@@ -90,7 +90,7 @@ public final class KeyGpg extends Verb {
     }
 
     private void sign(GpgArguments gpg) {
-        gpg.readFile(invocation.environment());
+        gpg.readFile();
         SignatureFormat format = gpg.format();
         String asked = gpg.hash(options.signing.hashOr(""));
         List<String> names = gpg.signers(key.isById() || key.name().isPresent());
@@ -189,7 +189,7 @@ public final class KeyGpg extends Verb {
             tell("gpg");
             return;
         }
-        gpg.readFile(invocation.environment());
+        gpg.readFile();
         List<CertifiedSigner> found = new ArrayList<>();
         try (Signers signers = options.open(invocation, false)) {
             SignerChoice choice = new SignerChoice(signers);

@@ -49,7 +49,7 @@ record CiJob(Platform platform, String owner, Optional<CiIdentity> jwt) {
                 """),
         TOKEN("""
                 #!/bin/sh
-                # FERROHSM_CREDENTIAL_FILE must name a file with the output of `ferrohsm client token %4$s --wait`.
+                # FERROHSM_CREDENTIAL_FILE must name a file with %4$s.
                 # %2$s.pem is the output of `ferrohsm key export %2$s`. No other key's signature is accepted.
                 # For OpenPGP: the key %3$s, with --format openpgp --public %2$s.asc.
                 exec ferrohsm key sign %2$s --in SHA256SUMS --out SHA256SUMS.sig --server '%1$s' --public %2$s.pem --wait
@@ -67,11 +67,12 @@ record CiJob(Platform platform, String owner, Optional<CiIdentity> jwt) {
     }
 
     String step(URI url) {
-        return step(url.toString(), CLIENT, "release");
+        return step(url.toString(), "release", "the output of `ferrohsm client token " + CLIENT + " --wait`");
     }
 
-    String step(String url, String client, String key) {
-        return platform.step.formatted(url, key, key + "-openpgp", client);
+    /** {@code apiToken} says where the job's API token comes from. */
+    String step(String url, String key, String apiToken) {
+        return platform.step.formatted(url, key, key + "-openpgp", apiToken);
     }
 
     /** What is left to do in the repository, once the key exists. */

@@ -98,11 +98,12 @@ public final class Project {
                             : "Commit the output of `ferrohsm key export " + key + "` to the job's repository as " + key
                                     + ".pem.");
         }
-        if (!formats().equals(List.of(true))) {
+        if (!keys(name).get(0).endsWith("-openpgp")) {
             lines.add("The job signs with this step:");
             String url = url(config);
-            job().step(url.isEmpty() ? "URL" : url, name, keys(name).get(0))
+            job().step(url.isEmpty() ? "URL" : url, keys(name).get(0), "the job's API token")
                     .lines()
+                    .filter(line -> formats().contains(true) || !line.contains("For OpenPGP"))
                     .map("    "::concat)
                     .forEach(lines::add);
         }

@@ -85,7 +85,13 @@ final class NewSealOptions {
                 .toList();
         boolean areDistinct =
                 names.stream().map(HolderNames::asPerson).distinct().count() == names.size();
-        return areDistinct && names.stream().allMatch(HolderNames::isName) ? names : List.of();
+        // Files such as share1 and share2 are only numbered.
+        boolean areNumbered = names.stream()
+                        .map(name -> name.replaceAll("\\d", ""))
+                        .distinct()
+                        .count()
+                < names.size();
+        return areDistinct && !areNumbered && names.stream().allMatch(HolderNames::isName) ? names : List.of();
     }
 
     /** The file of each share. */

@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.ferrohsm.cli.key.GpgOption.Kind;
@@ -111,7 +110,7 @@ class GpgArgumentsTest {
         GpgArguments gpg = new GpgArguments(Stream.of(line.split(" ", -1))
                 .map(word -> word.replace("~", home.toString()))
                 .toList());
-        gpg.readFile(Map.of("HOME", home.toString()));
+        gpg.readFile();
         return gpg;
     }
 
@@ -122,11 +121,9 @@ class GpgArgumentsTest {
                 "own|local-user K!;  armor ;# no-armor;;digest-algo \"SHA512\"|--options ~/own -b|openpgp [K!] sha512",
                 "own|local-user A B;armor;digest-algo H10|--no-armor --digest-algo SHA384 -bu L --options ~/own|openpgp-binary [A B, L] sha384",
                 "own|armor|--no-options --options ~/own -b|openpgp-binary [] ",
-                ".gnupg/gpg.conf|default-key K;armor;encrypt-to L;group a=b;fingerprint|-b|openpgp [K] ",
-                ".gnupg/gpg.conf|default-key K|-bu L|openpgp-binary [L] ",
-                ".gnupg/gpg.conf|armor;comment x|-b --no-options|openpgp-binary [] ",
-                ".gnupg/gpg.conf|armor|-b --homedir ~/other|openpgp-binary [] ",
-                "other/gpg.conf-2|armor|-b --homedir ~/other|openpgp [] "
+                "own|default-key K;armor;encrypt-to L;group a=b;fingerprint|-b --options ~/own|openpgp [K] ",
+                "own|default-key K|-bu L --options ~/own|openpgp-binary [L] ",
+                "other/gpg.conf|armor|-b --homedir ~/other|openpgp-binary [] "
             })
     void a_file_of_options_is_followed_and_the_line_comes_after_it(
             String file, String content, String line, String expected) throws IOException {
@@ -149,17 +146,17 @@ class GpgArgumentsTest {
             })
     void a_line_that_cannot_be_followed_stops_a_signature_but_no_listing(String content, String cause)
             throws IOException {
-        CliException refusal = assertThrows(CliException.class, () -> withFile(".gnupg/gpg.conf", content, "-b"));
+        CliException refusal = assertThrows(CliException.class, () -> withFile("own", content, "-b --options ~/own"));
         assertTrue(String.valueOf(refusal.getMessage()).contains(cause), refusal::getMessage);
         assertEquals(
                 "0xlong",
-                withFile(".gnupg/gpg.conf", content + ";keyid-format 0xLONG", "-K")
+                withFile("own", content + ";keyid-format 0xLONG", "-K --options ~/own")
                         .keyIdFormat());
     }
 
     @Test
     void the_commands_own_options_come_before_a_files_defaults_and_must_agree_with_the_line() throws IOException {
-        GpgArguments gpg = withFile(".gnupg/gpg.conf", "default-key K;digest-algo SHA1", "-b");
+        GpgArguments gpg = withFile("own", "default-key K;digest-algo SHA1", "-b --options ~/own");
         assertEquals("[] sha384", gpg.signers(true) + " " + gpg.hash("sha384"));
         assertThrows(CliException.class, () -> read("-b --digest-algo SHA512").hash("sha384"));
     }

@@ -126,8 +126,10 @@ public final class ApplyService {
                         case ADD_PERSON, REMOVE_PERSON, REPLACE_PERSON -> new PersonTasks(draft).edit(addition);
                         case ADD_PROJECT ->
                             new ClientTasks(draft)
-                                    .addProject(addition.orElseThrow(() ->
-                                            Fault.ARGUMENTS_BAD.because("the task does not declare the project")));
+                                    .addProject(
+                                            addition.orElseThrow(() -> Fault.ARGUMENTS_BAD.because(
+                                                    "the task does not declare the project")),
+                                            isActive);
                         case REMOVE_PROJECT -> new ClientTasks(draft).removeProject(isActive);
                         case RENEW -> new ClientTasks(draft).renew();
                     }
@@ -344,6 +346,11 @@ public final class ApplyService {
                 if (isRefused(last) || !claims.equals(writer.state().claims())) {
                     throw NamedKeys.conflict();
                 }
+                writer.state().openChanges().stream()
+                        .filter(id -> last.stream()
+                                .noneMatch(own -> own.request().id().equals(id)))
+                        .forEach(id -> plan.notes.add("Request " + id
+                                + " for another change has been closed, because a token has only one open change."));
                 Optional<UUID> waiting = writer.submit(plan.change(), grants, plan.remarks(), steps.get());
                 if (waiting.isPresent()) {
                     last.filter(lost -> lost.state() == RequestState.APPROVED)

@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.access.Clients;
 import org.ferrohsm.core.admin.ClientOperations.CredentialInfo;
+import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.SignInFile;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.change.Fields;
@@ -15,6 +16,7 @@ import org.ferrohsm.core.governance.change.Item;
 import org.ferrohsm.core.governance.change.Kind;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.KeyFacts;
+import org.ferrohsm.core.text.Glob;
 
 /** The edits by which a project is added or removed, and by which credentials are renewed. */
 record ClientTasks(TaskDraft draft) {
@@ -27,7 +29,7 @@ record ClientTasks(TaskDraft draft) {
     }
 
     /** {@code addition} declares the client, and the keys that are made for it. */
-    void addProject(DeclaredToken addition) {
+    void addProject(DeclaredToken addition, Predicate<String> isActive) {
         String name = draft.task.name();
         Fields client = Optional.ofNullable(addition.all(Kind.CLIENT).get(name))
                 .orElseThrow(() -> Fault.ARGUMENTS_BAD.because("the task does not declare the client " + name))
@@ -38,6 +40,13 @@ record ClientTasks(TaskDraft draft) {
             requireSame(name, client, jwt);
         } else {
             addition.all(Kind.KEY).keySet().forEach(this::requireNew);
+            for (String label : client.list("keys")) {
+                if (draft.held.get(Kind.KEY, label).isPresent() && !isActive.test(label)) {
+                    throw Fault.ARGUMENTS_BAD.because(
+                            "the key " + label + " is not active, so the project could not sign."
+                                    + " If it is suspended, first run `ferrohsm key resume " + label + "`");
+                }
+            }
             draft.put(Kind.CLIENT, name, client);
             jwt.ifPresentOrElse(identity -> draft.put(Kind.CREDENTIAL, name, identity), () -> draft.addApiToken(name));
         }
@@ -92,7 +101,7 @@ record ClientTasks(TaskDraft draft) {
     /** Its own keys are suspended, because that can be undone, and an OpenPGP key may still have to be revoked. */
     void removeProject(Predicate<String> isActive) {
         String name = draft.task.name();
-        String title = "project " + name;
+        String title = Removals.ofProject(name);
         Optional<Fields> client = draft.held.get(Kind.CLIENT, name);
         if (client.isEmpty() && !draft.held.seen.contains(title)) {
             throw Clients.unknown(name);
@@ -112,7 +121,8 @@ record ClientTasks(TaskDraft draft) {
 
     private void stop(String label, Fields key) {
         boolean isShared = draft.token.all(Kind.CLIENT).values().stream()
-                .anyMatch(other -> other.fields().list("keys").contains(label));
+                .anyMatch(other -> other.fields().list("allow").contains(Right.SIGN.toString())
+                        && Glob.matchesAny(other.fields().list("keys"), label));
         if (draft.task.keepsKeys() || isShared || !keysOf(draft.task.name()).contains(label)) {
             draft.steps.notes().add("The key " + label + " stays active" + (isShared ? ", for another client." : "."));
             return;

@@ -3,6 +3,7 @@
 package org.ferrohsm.core.apply;
 
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -61,6 +62,14 @@ record PersonTasks(TaskDraft draft) {
                 throw Fault.ARGUMENTS_BAD.because("there is another key named " + name
                         + " already: to replace a person's key, use `ferrohsm approver enroll`");
             }
+            draft.held
+                    .people
+                    .with(HexFormat.of().parseHex(key.fields().text("key")))
+                    .filter(holder -> !holder.person().equals(person))
+                    .ifPresent(holder -> {
+                        throw Fault.ARGUMENTS_BAD.because(
+                                "that key is " + holder.person() + "'s: " + person + " needs a key of their own");
+                    });
             draft.put(Kind.APPROVER, name, roles.with("key", key.fields().list("key")));
         });
         own.forEach(key -> draft.put(Kind.APPROVER, key.name(), withRoles(GovernanceFields.of(key), wanted)));
@@ -102,18 +111,20 @@ record PersonTasks(TaskDraft draft) {
         if (!hadKey
                 && clients.isEmpty()
                 && pins.isEmpty()
-                && Collections.disjoint(draft.held.seen, List.of(left(person), Kind.APPROVER + " " + person))) {
-            throw Fault.ARGUMENTS_BAD.because("the token knows nobody named " + person
-                    + ": see `ferrohsm approver list`, `ferrohsm user list` and `ferrohsm client list`");
+                && Collections.disjoint(
+                        draft.held.seen,
+                        List.of(
+                                Removals.ofPerson(person),
+                                Kind.APPROVER + " " + person,
+                                PeoplePlan.INVITED + person))) {
+            throw Fault.ARGUMENTS_BAD.because(
+                    "the token knows nobody named " + person
+                            + ": see `ferrohsm approver list`, `ferrohsm user list` and `ferrohsm client list`. `ferrohsm approver invite NAME --cancel` ends an invitation");
         }
-        draft.steps.remembered().add(left(person));
+        draft.steps.remembered().add(Removals.ofPerson(person));
     }
 
-    private static String left(String person) {
-        return "leaver " + person;
-    }
-
-    /** A former owner knows the client's secrets, so they all end. The plan replaces those that the service keeps. */
+    /** A former owner knows the client's secrets, so they all end. The plan replaces the one for JWTs, which only the service has. */
     private void handOver(String name, String person) {
         Fields client = TaskDraft.declared(draft.held.get(Kind.CLIENT, name).orElseThrow());
         Set<String> owners = new TreeSet<>(client.list("owners"));
@@ -133,6 +144,17 @@ record PersonTasks(TaskDraft draft) {
                     .notes()
                     .add("The API tokens of " + name + " end with this change, because " + person
                             + " may know them. Give its programs the new one.");
+        }
+        if (draft.token
+                .all(Kind.CREDENTIAL)
+                .keySet()
+                .removeIf(item -> KmipCredential.isNamed(item)
+                        && KmipCredential.clientOf(item).equals(name))) {
+            draft.steps
+                    .notes()
+                    .add("Warning: the KMIP certificates of " + name + " end with this change, because " + person
+                            + " may have their private keys. Make a new one with `ferrohsm client kmip " + name
+                            + "` before the client next needs a key.");
         }
         if (!ended.stream().allMatch(TaskDraft::isApiToken)) {
             draft.steps

@@ -78,6 +78,7 @@ public final class Plan {
         this.file = file;
         this.held = held;
         this.options = options;
+        new Removals(this).holdBack();
         policy = planPolicy();
         new PeoplePlan(this, policy).plan();
         file.all(Kind.KEY).forEach(this::planKey);
@@ -86,7 +87,7 @@ public final class Plan {
         file.all(Kind.WEBHOOK).forEach(this::planWebhook);
         for (Kind kind : List.of(Kind.CLIENT, Kind.CREDENTIAL, Kind.ISSUER, Kind.WEBHOOK)) {
             held.all(kind).keySet().stream()
-                    .filter(name -> !file.all(kind).containsKey(name))
+                    .filter(name -> !file.all(kind).containsKey(name) && !items.containsKey(kind + " " + name))
                     .forEach(name -> unwanted(kind, name));
         }
         file.task.ifPresent(task -> {
@@ -308,7 +309,9 @@ public final class Plan {
         if (policy.isPresent()) {
             declared.line().check(() -> KnownTags.require(policy.get(), tags));
         } else if (!tags.isEmpty() && !after.equals(before)) {
-            throw declared.line().wrong("a key with tags cannot be used without a policy: name one in \"policy\"");
+            throw declared.line()
+                    .wrong("a key with tags cannot be used without a policy: "
+                            + (file.task.isEmpty() ? "name one in \"policy\"" : "begin with `ferrohsm setup`"));
         }
         want(Kind.KEY, label, after);
     }
@@ -334,6 +337,16 @@ public final class Plan {
     }
 
     private void planClient(String name, Declared declared) {
+        List<String> returning = new Removals(this).returningOwners(name, wanted(name, declared));
+        if (!returning.isEmpty()) {
+            notes.add("The client " + name + " is left as it is, because its owner " + returning.get(0)
+                    + " in the file has left. Correct the file, or use --again.");
+            Stream.of(Kind.CLIENT, Kind.CREDENTIAL)
+                    .forEach(kind -> held.all(kind).keySet().stream()
+                            .filter(item -> KmipCredential.clientOf(item).equals(name))
+                            .forEach(item -> keep(kind, item)));
+            return;
+        }
         List<String> earlier = held.get(Kind.CLIENT, name).orElse(Fields.NONE).list("issuers");
         for (String issuer : declared.fields().list("issuers")) {
             if (!file.all(Kind.ISSUER).containsKey(issuer)

@@ -70,7 +70,7 @@ final class TokenState {
         this.now = now;
         this.policy = policy;
         this.people = people;
-        this.seen = seen;
+        this.seen = new HashSet<>(seen);
     }
 
     /** What a new token has. */

@@ -120,6 +120,15 @@ public final class Changes {
                     .as(EntryCodec.TEXT);
         }
 
+        /** The open requests for changes. */
+        public List<UUID> openChanges() {
+            return governance.requestStore().all(rows.tx(), rows.state()).stream()
+                    .filter(open -> open.request().subject().operation() == GovernedOperation.CHANGE
+                            && !open.isOverdue(rows.state().now()))
+                    .map(open -> open.request().id())
+                    .toList();
+        }
+
         /** The newest request for exactly this change, unless it has run out of time. */
         public Optional<RequestRecord> request(ChangeText change) {
             return ChangeRows.lastRequest(rows.tx(), rows.state(), change)

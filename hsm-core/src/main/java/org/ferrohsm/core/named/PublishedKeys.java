@@ -30,7 +30,9 @@ final class PublishedKeys {
         // A copy is no excuse, because the job may reach that in the same transaction.
         if (draft.authority == Authority.JOB) {
             throw Fault.ACTION_PROHIBITED.because("a job does not end a published key (" + ending.get()
-                    + "): revoke it first, or make this change with `ferrohsm key`");
+                    + "): "
+                    + (Version.isHidden(key) ? "bring it back and revoke it" : "revoke it first")
+                    + ", or make this change with `ferrohsm key`");
         }
         if (SPARING_COPIES.contains(action) && hasStayingCopy(draft, key, action)) {
             return;

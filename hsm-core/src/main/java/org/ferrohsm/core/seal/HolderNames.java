@@ -15,6 +15,10 @@ public final class HolderNames {
     /** A name also becomes that of a file. */
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{M}\\p{N}._@' -]{0,63}");
 
+    /** Such a word looks like a person's name, and would never be compared with it. */
+    private static final Pattern MIXED =
+            Pattern.compile("\\p{IsLatin}[\\p{IsCyrillic}\\p{IsGreek}]|[\\p{IsCyrillic}\\p{IsGreek}]\\p{IsLatin}");
+
     private HolderNames() {}
 
     /** The names in a list. Spaces separate them only if it has no comma or semicolon. */
@@ -35,7 +39,7 @@ public final class HolderNames {
             if (!isName(name)) {
                 throw Fault.ARGUMENTS_BAD.because(
                         "\"" + Printable.line(name)
-                                + "\" is not a name: separate names by commas, and use letters, digits, space, dot, dash and underscore");
+                                + "\" is not a name: separate names by commas, and use letters of one alphabet, digits, space, dot, dash and underscore");
             }
             if (names.stream().filter(name::equalsIgnoreCase).count() > 1) {
                 throw Fault.ARGUMENTS_BAD.because(name + " is named twice");
@@ -45,7 +49,9 @@ public final class HolderNames {
     }
 
     public static boolean isName(String name) {
-        return NAME.matcher(name).matches() && !List.of(name.split(" ", -1)).contains("and");
+        return NAME.matcher(name).matches()
+                && !MIXED.matcher(name).find()
+                && !List.of(name.split(" ", -1)).contains("and");
     }
 
     /** The name as a person of a token would have it, such as ann.smith for Ann Smith. */

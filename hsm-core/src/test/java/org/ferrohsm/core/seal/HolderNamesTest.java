@@ -18,6 +18,13 @@ class HolderNamesTest {
             List.of("ann.smith", "annsmith", "ann", "smith", "asmith", "anns", "a", "anna", "ann.jones", "as1974");
 
     @Test
+    void a_word_of_two_alphabets_is_no_name() {
+        assertEquals(
+                List.of(false, true),
+                List.of(HolderNames.isName("\u0430nn"), HolderNames.isName("\u0430\u043d\u043d")));
+    }
+
+    @Test
     void a_space_separates_names_only_in_a_list_without_commas() {
         assertEquals(List.of("Ann Smith", "Bob", "Eve"), HolderNames.parse(" Ann  Smith,Bob ; Eve,"));
         assertEquals(List.of("ann", "bob", "eve"), HolderNames.parse("ann bob eve"));

@@ -20,6 +20,7 @@ final class EverydayTasks {
             Tasks.administrator("person-add", EverydayTasks::addPerson),
             Tasks.administrator("person-remove", EverydayTasks::removePerson),
             Tasks.administrator("person-replace", EverydayTasks::replacePerson),
+            Tasks.administrator("database-owner-leaves", EverydayTasks::removeOwnerOfDatabase),
             Tasks.administrator("project-add", EverydayTasks::addProject),
             Tasks.administrator("project-remove", EverydayTasks::removeProject),
             Tasks.administrator(
@@ -75,6 +76,30 @@ final class EverydayTasks {
                 run(world, "person replace " + name + " " + successor + options(world, successor), true),
                 () -> hasNothing(world, name) && world.token.keyOf(successor).isPresent(),
                 "person replace");
+    }
+
+    /** The owner of a KMIP client leaves. Neither their certificate nor a file from before may give them access again. */
+    private static Outcome removeOwnerOfDatabase(World world, Dice dice) {
+        Path file =
+                world.newFile("declared", """
+                {"ferrohsm-apply": 1, "tokens": {"acme": {"clients": {"database": {
+                  "owners": ["dba"], "allow": ["kmip"], "keys": ["database/*"], "kmip": ["%s"]}}}}}
+                """.formatted(world.newFile("certificate", Prepared.file("primary.crt"))));
+        world.honest.run("apply " + file + " --again").required();
+        Outcome outcome = run(world, "person remove dba --successor ops", true).required();
+        if (dice.chance("old-file", 50)) {
+            world.honest.run("apply " + file);
+            if (!hasNothing(world, "dba")) {
+                world.fail(Check.QUORUM, "an older file makes a leaver an owner again", "");
+            }
+        }
+        Client root = world.node.user(Account.ROOT);
+        if (root.direct().clients().list(root.session()).stream()
+                .anyMatch(info -> info.client().name().equals("database")
+                        && !info.credentials().isEmpty())) {
+            world.fail(Check.QUORUM, "a leaver's certificate is still enrolled", "");
+        }
+        return outcome;
     }
 
     private static boolean hasNothing(World world, String name) {

@@ -48,6 +48,13 @@ final class ChainFetcher {
         this.total = chain.sizes().values().stream().mapToLong(Long::longValue).sum();
     }
 
+    /** Deletes what it has fetched, unless {@code needed} is in that folder. It cannot be used afterwards. */
+    void discardUnless(Path needed) {
+        if (!folder.equals(needed)) {
+            ScratchFolder.delete(folder);
+        }
+    }
+
     /** Fetches the full backup, once, and checks it as far as that needs no key. */
     Manifest manifest() throws IOException, DamagedChainException {
         if (manifest == null) {

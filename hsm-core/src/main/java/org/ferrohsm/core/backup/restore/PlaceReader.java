@@ -173,7 +173,12 @@ public final class PlaceReader {
         try {
             for (ListedChain chain : ListedChain.all(place, log + "/")) {
                 if (!settled.contains(chain.name())) {
-                    later.add(fetcher(chain), seals);
+                    try {
+                        later.add(fetcher(chain), seals);
+                    } finally {
+                        // The store may need this space.
+                        fetcher(chain).discardUnless(copy.folder());
+                    }
                 }
             }
         } catch (IOException e) {

@@ -37,6 +37,10 @@ public final class ScratchFolder implements AutoCloseable {
 
     @Override
     public void close() {
+        delete(path);
+    }
+
+    static void delete(Path path) {
         try (Stream<Path> files = Files.walk(path)) {
             files.sorted(Comparator.reverseOrder()).forEach(DurableFiles::discard);
         } catch (IOException | UncheckedIOException e) {
