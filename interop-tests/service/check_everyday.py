@@ -124,8 +124,8 @@ def release(token, key, *voters):
         browser.see(page, "matches")
         if "everyday-release" not in browser.photographed:
             browser.photograph(page, "everyday-release")
-        press(page, "Approve with passkey")
-        browser.see(page, "Your vote has been recorded")
+        page.get_by_role("button", name="Approve with passkey").click()
+        expect(page.locator("main")).to_contain_text("Your vote has been recorded", timeout=120_000)
     job.ends()
     laptop(f"openssl dgst -sha256 -verify {key}.pem -signature SHA256SUMS.sig SHA256SUMS").ends()
 

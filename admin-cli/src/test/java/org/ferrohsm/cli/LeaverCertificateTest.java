@@ -35,7 +35,9 @@ class LeaverCertificateTest extends KmipFixture {
         exits(0, remove);
 
         assertRefused(credential, key);
-        assertEquals(List.of("ci"), exits(0, "client list --credentials --json").json().findValuesAsText("client"));
+        assertEquals(
+                List.of("ci"),
+                exits(0, "client list --credentials --json").json().findValuesAsText("client"));
         exits(0, "apply --export @/fresh" + SO);
         exits(0, "apply @/fresh/ferrohsm.json" + SO);
         JsonNode old = applies(0, "");
