@@ -133,9 +133,9 @@ public final class ClientLogins {
     }
 
     private static HsmException lacksCredential(String why) {
-        return Fault.ACTION_PROHIBITED.because(
-                "the service " + why + ", so it cannot open the keys: on its machine, run `ferrohsm client renew "
-                        + SignInFile.CLIENT + "`");
+        return Fault.ACTION_PROHIBITED.because("the service " + why
+                + ", so it cannot open the keys: on its machine, run `ferrohsm apply` for a lost file, or else `ferrohsm client renew "
+                + SignInFile.CLIENT + "`");
     }
 
     private <T> T with(Key key, String secret, BiFunction<ClientLogin, Grant, T> work) {
