@@ -9,11 +9,17 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import org.ferrohsm.cli.command.Hsm;
+import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.approval.Verdict;
+import org.ferrohsm.core.secret.SecretBytes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -94,6 +100,31 @@ class ProjectTasksTest extends EverydayFixture {
         exits(0, "client remove sign-ins" + SO);
         assertHas(task("client renew sign-ins"), "+ credential sign-ins");
         assertExportChangesNothing();
+    }
+
+    @Test
+    void an_approved_api_token_is_written_although_a_key_waits_for_its_backup() throws IOException {
+        setUpServer();
+        task(ADD);
+        Path place = folder.resolve("place");
+        String settings = Files.readString(operator.configuration()) + "backup.to = " + place + "\nbackup.wait = ";
+        Files.writeString(operator.configuration(), settings + "60\n");
+        String renew = "client renew plugin --out @/" + SO;
+        exits(17, renew);
+        BOB.votes(operator, Verdict.APPROVE);
+        CY.votes(operator, Verdict.APPROVE);
+        try (Hsm hsm = Hsm.open(HsmConfig.load(operator.environment()));
+                SecretBytes pin = SecretBytes.adopt(Operator.PIN.getBytes(StandardCharsets.UTF_8))) {
+            long session = hsm.login(hsm.tokens().get(0), Cku.CKU_USER, pin).handle();
+            hsm.admin().named().apply(session, UnsavedKeysCommandTest.generation("saved"), "");
+            Files.move(place, folder.resolve("away"));
+            hsm.admin().keys().importNamed(session, UnsavedKeysCommandTest.generation("held"));
+        }
+        Files.writeString(operator.configuration(), settings + "1\n");
+
+        assertHas(exits(13, renew).err(), "the change was made, and its API tokens were written", "backup.to");
+
+        assertJobAsks("plugin-2.token", "plugin");
     }
 
     @Test

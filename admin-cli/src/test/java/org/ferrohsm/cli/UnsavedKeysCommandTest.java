@@ -214,7 +214,7 @@ class UnsavedKeysCommandTest extends KmipFixture {
         exits(0, "key rotate files --yes" + USER);
     }
 
-    private static NamedChange generation(String label) {
+    static NamedChange generation(String label) {
         return KeySpec.parse("ec:P-256").generate(label, Set.of(KeyUsage.SIGN), Template.builder(), Template.builder());
     }
 

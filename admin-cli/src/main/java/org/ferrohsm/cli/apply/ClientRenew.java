@@ -11,7 +11,6 @@ import org.ferrohsm.core.admin.ChangeOperations.Task;
 import org.ferrohsm.core.admin.ChangeOperations.TaskKind;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code client renew}. */
@@ -21,7 +20,7 @@ import picocli.CommandLine.Parameters;
             "renews a client's API token or its credential for JWTs; the old one works until it expires",
             TaskVerb.ONE_REQUEST
         })
-public final class ClientRenew extends TaskVerb {
+public final class ClientRenew extends ApiTokenVerb {
     @Parameters(
             paramLabel = "NAME",
             arity = "0..1",
@@ -29,20 +28,12 @@ public final class ClientRenew extends TaskVerb {
     @Nullable
     String name;
 
-    @Mixin
-    ApiTokenFiles files = new ApiTokenFiles();
-
     public ClientRenew(Invocation invocation) {
         super(invocation);
     }
 
     @Override
-    ApiTokenFiles apiTokens() {
-        return files;
-    }
-
-    @Override
-    Task task(Place place) {
+    Task task(Target target) {
         if ("".equals(name)) {
             throw new CliException(
                     ExitCode.USAGE, "the client's name is empty: leave it out to renew all that are due");
@@ -53,6 +44,6 @@ public final class ClientRenew extends TaskVerb {
                 Optional.empty(),
                 Optional.empty(),
                 false,
-                files.days);
+                apiTokens().days);
     }
 }

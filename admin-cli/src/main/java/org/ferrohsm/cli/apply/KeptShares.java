@@ -12,7 +12,7 @@ import org.ferrohsm.core.findings.FindingKind;
 final class KeptShares {
     private KeptShares() {}
 
-    /** The change has been made, so a failure here must not look like its failure. */
+    /** One line for each such share. It does not fail, because the change has been made. */
     static List<String> warnings(Hsm hsm) {
         try {
             return hsm.admin().findings().examine(Optional.empty()).stream()

@@ -8,24 +8,15 @@ import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.admin.PeopleOperations;
 import org.ferrohsm.core.text.ShellCommand;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** A task by which a person leaves. */
-abstract class LeavingVerb extends TaskVerb {
+abstract class LeavingVerb extends ApiTokenVerb {
     @Parameters(index = "0", paramLabel = "NAME", description = "the person who leaves")
     String name = "";
 
-    @Mixin
-    ApiTokenFiles files = new ApiTokenFiles();
-
     LeavingVerb(Invocation invocation) {
         super(invocation);
-    }
-
-    @Override
-    final ApiTokenFiles apiTokens() {
-        return files;
     }
 
     @Override
@@ -38,24 +29,24 @@ abstract class LeavingVerb extends TaskVerb {
     }
 
     @Override
-    final List<String> conclude(Place place, Session session) {
+    final List<String> conclude(Target target, Session session) {
         List<String> lines = new ArrayList<>();
-        PeopleOperations people = place.hsm().admin().people();
+        PeopleOperations people = target.hsm().admin().people();
         if (people.invitations(session.handle()).stream()
                 .anyMatch(each -> each.person().equals(name))) {
             people.cancel(session.handle(), name);
             lines.add("Cancelled the invitation of " + name + ".");
         }
-        place.hsm().tokens().stream()
-                .filter(other -> other.slot() != place.token().slot())
+        target.hsm().tokens().stream()
+                .filter(other -> other.slot() != target.token().slot())
                 .filter(other ->
-                        !Newcomer.keysOf(name, new Place(place.hsm(), other)).isEmpty())
+                        !Newcomer.keysOf(name, new Target(target.hsm(), other)).isEmpty())
                 .forEach(other -> lines.add("Warning: " + name + " is also an approver of another token. Run "
                         + ShellCommand.of("ferrohsm person remove")
                                 .argument(name)
                                 .option("--token", other.info().label())
                         + "."));
-        lines.addAll(KeptShares.warnings(place.hsm()));
+        lines.addAll(KeptShares.warnings(target.hsm()));
         lines.add(
                 "If " + name + " knew the shared user PIN or the SO PIN, change it with "
                         + choice.passOn(ShellCommand.of("ferrohsm token set-pin"))

@@ -46,19 +46,19 @@ final class Newcomer {
     @Nullable
     Path publicKey;
 
-    static List<PersonKey> keysOf(String person, TaskVerb.Place place) {
-        return place
+    static List<PersonKey> keysOf(String person, TaskVerb.Target target) {
+        return target
                 .hsm()
                 .admin()
                 .people()
-                .keys(place.hsm().session(place.token()).handle())
+                .keys(target.hsm().session(target.token()).handle())
                 .stream()
                 .filter(key -> key.person().equals(person))
                 .toList();
     }
 
     /** The person with the roles of the options, and the groups and rights of these keys. Empty if that gives none. */
-    Optional<Declaration> declare(String name, List<PersonKey> model, TaskVerb.Place place, Invocation invocation) {
+    Optional<Declaration> declare(String name, List<PersonKey> model, TaskVerb.Target target, Invocation invocation) {
         ObjectNode content = JsonNodeFactory.instance.objectNode();
         ObjectNode person = content.putObject("people").putObject(name);
         put(person, "groups", Stream.concat(groups.stream(), model.stream().flatMap(key -> key.groups().stream())));
@@ -72,7 +72,7 @@ final class Newcomer {
             person.putObject("keys").put(name, publicKey.toString());
             attachments.add(new Attachment("file:" + publicKey, TextFile.bytes(publicKey)));
         }
-        return Optional.of(place.declaration(content, attachments, invocation));
+        return Optional.of(target.declaration(content, attachments, invocation));
     }
 
     private static void put(ObjectNode person, String field, Stream<String> words) {

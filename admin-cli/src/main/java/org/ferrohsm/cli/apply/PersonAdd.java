@@ -38,14 +38,14 @@ final class PersonAdd extends TaskVerb {
     }
 
     @Override
-    Task task(Place place) {
-        List<PersonKey> model = like == null ? List.of() : Newcomer.keysOf(like, place);
+    Task task(Target target) {
+        List<PersonKey> model = like == null ? List.of() : Newcomer.keysOf(like, target);
         if (like != null && model.isEmpty()) {
             throw new CliException(
                     ExitCode.NOT_FOUND,
                     "the token has no person " + PlainText.quoted(like) + ": see `ferrohsm approver list`");
         }
-        Declaration addition = newcomer.declare(name, model, place, invocation)
+        Declaration addition = newcomer.declare(name, model, target, invocation)
                 .orElseThrow(() -> new CliException(
                         ExitCode.USAGE, "say what the person joins for, with --like, --group or --allow"));
         return new Task(TaskKind.ADD_PERSON, name, Optional.empty(), Optional.of(addition), false, apiTokens().days);

@@ -6,7 +6,6 @@ import java.util.Optional;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.core.admin.ChangeOperations.Task;
 import org.ferrohsm.core.admin.ChangeOperations.TaskKind;
-import org.ferrohsm.core.backup.place.Place;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -28,8 +27,13 @@ final class PersonRemove extends LeavingVerb {
     }
 
     @Override
-    Task task(Place place) {
+    Task task(Target target) {
         return new Task(
-                TaskKind.REMOVE_PERSON, name, Optional.ofNullable(successor), Optional.empty(), false, files.days);
+                TaskKind.REMOVE_PERSON,
+                name,
+                Optional.ofNullable(successor),
+                Optional.empty(),
+                false,
+                apiTokens().days);
     }
 }

@@ -12,7 +12,6 @@ import org.ferrohsm.core.admin.ChangeOperations.Declaration;
 import org.ferrohsm.core.admin.ChangeOperations.Task;
 import org.ferrohsm.core.admin.ChangeOperations.TaskKind;
 import org.ferrohsm.core.admin.PeopleOperations.PersonKey;
-import org.ferrohsm.core.backup.place.Place;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -33,10 +32,10 @@ final class PersonReplace extends LeavingVerb {
     }
 
     @Override
-    Task task(Place place) {
-        List<PersonKey> model = Newcomer.keysOf(name, place);
+    Task task(Target target) {
+        List<PersonKey> model = Newcomer.keysOf(name, target);
         Optional<Declaration> addition = newcomer.declare(
-                successor, model.isEmpty() ? Newcomer.keysOf(successor, place) : model, place, invocation);
+                successor, model.isEmpty() ? Newcomer.keysOf(successor, target) : model, target, invocation);
         if (addition.isEmpty()) {
             throw new CliException(
                     ExitCode.USAGE,
@@ -44,6 +43,6 @@ final class PersonReplace extends LeavingVerb {
                             + " has a key in the token. Say what the successor joins for, with --group or --allow."
                             + " To hand on only clients, use `ferrohsm person remove` with --successor");
         }
-        return new Task(TaskKind.REPLACE_PERSON, name, Optional.of(successor), addition, false, files.days);
+        return new Task(TaskKind.REPLACE_PERSON, name, Optional.of(successor), addition, false, apiTokens().days);
     }
 }

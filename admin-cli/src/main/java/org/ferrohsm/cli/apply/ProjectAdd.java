@@ -20,38 +20,30 @@ import picocli.CommandLine.Parameters;
             "adds a CI job that signs releases, with a key of its own and its credential",
             TaskVerb.ONE_REQUEST
         })
-final class ProjectAdd extends TaskVerb {
+final class ProjectAdd extends ApiTokenVerb {
     @Parameters(paramLabel = "NAME", description = "the name of its client and of its key, e.g. plugin")
     String name = "";
 
     @Mixin
     Project project = new Project();
 
-    @Mixin
-    ApiTokenFiles files = new ApiTokenFiles();
-
     ProjectAdd(Invocation invocation) {
         super(invocation);
     }
 
     @Override
-    ApiTokenFiles apiTokens() {
-        return files;
-    }
-
-    @Override
-    Task task(Place place) {
+    Task task(Target target) {
         return new Task(
                 TaskKind.ADD_PROJECT,
                 name,
                 Optional.empty(),
-                Optional.of(place.declaration(project.declare(name, invocation.config()), List.of(), invocation)),
+                Optional.of(target.declaration(project.declare(name, invocation.config()), List.of(), invocation)),
                 false,
-                files.days);
+                apiTokens().days);
     }
 
     @Override
-    List<String> conclude(Place place, Session session) {
+    List<String> conclude(Target target, Session session) {
         return project.advice(name, invocation.config());
     }
 }

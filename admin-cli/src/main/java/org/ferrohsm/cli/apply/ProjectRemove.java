@@ -29,7 +29,7 @@ final class ProjectRemove extends TaskVerb {
     }
 
     @Override
-    Task task(Place place) {
+    Task task(Target target) {
         return new Task(TaskKind.REMOVE_PROJECT, name, Optional.empty(), Optional.empty(), keepsKeys, apiTokens().days);
     }
 }

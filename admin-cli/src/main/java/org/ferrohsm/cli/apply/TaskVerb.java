@@ -21,10 +21,12 @@ import org.ferrohsm.core.admin.ChangeOperations.Attachment;
 import org.ferrohsm.core.admin.ChangeOperations.Declaration;
 import org.ferrohsm.core.admin.ChangeOperations.Mode;
 import org.ferrohsm.core.admin.ChangeOperations.Options;
+import org.ferrohsm.core.admin.ChangeOperations.Outcome;
 import org.ferrohsm.core.admin.ChangeOperations.Task;
 import org.ferrohsm.core.admin.ChangeOperations.TaskOutcome;
 import org.ferrohsm.core.admin.ProtectionOperations.Report;
 import org.ferrohsm.core.config.ConfigKey;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.change.ChangeText;
 import org.ferrohsm.core.governance.change.Kind;
 import picocli.CommandLine.Mixin;
@@ -53,7 +55,7 @@ abstract class TaskVerb extends Verb {
     }
 
     /** The token, with a session that sees only what is public. */
-    record Place(Hsm hsm, Token token) {
+    record Target(Hsm hsm, Token token) {
         /** A file that declares only {@code content} for this token. */
         Declaration declaration(ObjectNode content, List<Attachment> attachments, Invocation invocation) {
             ObjectNode file = JsonNodeFactory.instance.objectNode().put("ferrohsm-apply", 1);
@@ -66,7 +68,7 @@ abstract class TaskVerb extends Verb {
         }
     }
 
-    abstract Task task(Place place);
+    abstract Task task(Target target);
 
     /** A verb that can make API tokens has options for them. */
     ApiTokenFiles apiTokens() {
@@ -79,7 +81,7 @@ abstract class TaskVerb extends Verb {
     }
 
     /** Ends what is outside the change once it has been made, and says what is left to do. The session is the SO's. */
-    List<String> conclude(Place place, Session session) {
+    List<String> conclude(Target target, Session session) {
         return List.of();
     }
 
@@ -91,11 +93,11 @@ abstract class TaskVerb extends Verb {
         ApplyReport report =
                 new ApplyReport(invocation, new ApplyReport.Advice("give a public key with --public", afterDenial()));
         try (Hsm hsm = invocation.open()) {
-            Place place = new Place(hsm, choice.in(hsm));
-            Task task = task(place);
-            Session session = soPin.login(invocation, hsm, place.token());
+            Target target = new Target(hsm, choice.in(hsm));
+            Task task = task(target);
+            Session session = soPin.login(invocation, hsm, target.token());
             TaskOutcome first = hsm.admin().changes().perform(session.handle(), task, options);
-            report.begin(place.token().info().label());
+            report.begin(target.token().info().label());
             if (dryRun) {
                 report.end(first.outcome(), false, List.of(), Report.NONE);
                 return report.finish(true);
@@ -104,17 +106,30 @@ abstract class TaskVerb extends Verb {
                 folder.requireWritable(options.defaultAccount());
             }
             first.apiTokensFor().forEach(apiTokens()::requireWritable);
-            new ChangeRun(invocation, hsm, session, place.token().slot(), report)
+            Outcome last = new ChangeRun(
+                            invocation, hsm, session, target.token().slot(), report)
                     .run(first.outcome(), options, each -> {
                         TaskOutcome done = hsm.admin().changes().perform(session.handle(), task, each);
                         done.apiTokens().stream().map(apiTokens()::write).forEach(report::add);
                         if (ChangeRun.isDone(done.outcome())) {
-                            conclude(place, session).forEach(report::add);
+                            conclude(target, session).forEach(report::add);
                         }
                         return done.outcome();
                     });
+            if (ChangeRun.isDone(last) && !first.apiTokensFor().isEmpty()) {
+                awaitSaved(hsm, session);
+            }
         }
         return report.finish(false);
+    }
+
+    /** Waits for the backup of new keys, which the core leaves to a caller who must first keep API tokens. */
+    private static void awaitSaved(Hsm hsm, Session session) {
+        try {
+            hsm.admin().keys().awaitSaved(session.handle());
+        } catch (HsmException e) {
+            throw e.withPrefix("the change was made, and its API tokens were written, but ");
+        }
     }
 
     private static boolean writesServiceFiles(TaskOutcome planned) {

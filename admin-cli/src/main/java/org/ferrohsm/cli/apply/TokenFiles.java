@@ -18,7 +18,7 @@ import org.ferrohsm.core.admin.ChangeOperations.HeldItem;
 import org.ferrohsm.core.admin.JwtConditions;
 import org.ferrohsm.core.admin.KeySpec;
 import org.ferrohsm.core.admin.KeyUsage;
-import org.ferrohsm.core.admin.SignInFile;
+import org.ferrohsm.core.apply.SignInCredential;
 import org.ferrohsm.core.governance.change.Fields;
 import org.ferrohsm.core.governance.change.GovernanceFields;
 import org.ferrohsm.core.governance.change.Kind;
@@ -110,7 +110,7 @@ final class TokenFiles {
 
     private void addClient(String name, Fields client) {
         // The people who may suspend keys imply it.
-        if (name.equals(SignInFile.CLIENT) && client.list("allow").isEmpty()) {
+        if (SignInCredential.isImplied(name, client)) {
             return;
         }
         ObjectNode node = entry("clients", name);

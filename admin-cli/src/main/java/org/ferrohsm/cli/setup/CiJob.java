@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.ferrohsm.core.apply.ProjectKeys;
 
 /** The job that signs releases. It has a {@code jwt} unless it uses an API token. */
 record CiJob(Platform platform, String owner, Optional<CiIdentity> jwt) {
@@ -72,7 +73,7 @@ record CiJob(Platform platform, String owner, Optional<CiIdentity> jwt) {
 
     /** {@code apiToken} says where the job's API token comes from. */
     String step(String url, String key, String apiToken) {
-        return platform.step.formatted(url, key, key + "-openpgp", apiToken);
+        return platform.step.formatted(url, key, key + ProjectKeys.OPENPGP, apiToken);
     }
 
     /** What is left to do in the repository, once the key exists. */

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.ferrohsm.core.apply.ProjectKeys;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.config.ConfigKey;
 import org.jspecify.annotations.Nullable;
@@ -98,7 +99,7 @@ public final class Project {
                             : "Commit the output of `ferrohsm key export " + key + "` to the job's repository as " + key
                                     + ".pem.");
         }
-        if (!keys(name).get(0).endsWith("-openpgp")) {
+        if (!keys(name).get(0).endsWith(ProjectKeys.OPENPGP)) {
             lines.add("The job signs with this step:");
             String url = url(config);
             job().step(url.isEmpty() ? "URL" : url, keys(name).get(0), "the job's API token")
@@ -143,6 +144,6 @@ public final class Project {
     }
 
     private static String named(String name, boolean isOpenPgp) {
-        return isOpenPgp ? name + "-openpgp" : name;
+        return isOpenPgp ? name + ProjectKeys.OPENPGP : name;
     }
 }

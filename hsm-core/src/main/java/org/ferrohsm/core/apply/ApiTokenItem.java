@@ -15,7 +15,7 @@ final class ApiTokenItem {
 
     private ApiTokenItem() {}
 
-    /** Any SO can carry out an approved change. So the text names who gets the secret, and another SO would ask for another change. */
+    /** The item names who gets the secret. Any SO can carry out an approved change, and another SO would then ask for another one. */
     static Item of(String client, long days, RequesterId recipient) {
         return new Item(
                 Kind.CREDENTIAL,

@@ -6,16 +6,13 @@ import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.BiFunction;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.record.RequesterId;
@@ -65,6 +62,7 @@ import org.ferrohsm.core.token.Role;
 import org.ferrohsm.core.token.TokenKeys;
 import org.ferrohsm.core.webhook.WebhookRow;
 import org.ferrohsm.crypto.object.KeyState;
+import org.jspecify.annotations.Nullable;
 
 /** Applies a file or a task to a token. Any number of processes can do so at once: the transaction plans again, and must get the same text. */
 public final class ApplyService {
@@ -92,7 +90,7 @@ public final class ApplyService {
     public Outcome apply(Session session, Declaration declaration, Options options) {
         requireOperator(session, "apply a file");
         DeclaredToken file = declared(session, declaration);
-        return run(session, options, new Wish(Optional.of(file), (held, isActive) -> file))
+        return run(session, options, new Wish(Optional.of(file), Optional.empty(), held -> file))
                 .outcome();
     }
 
@@ -120,17 +118,15 @@ public final class ApplyService {
                         Optional.empty(),
                         options.defaultAccount(),
                         options.keys()),
-                new Wish(addition, (held, isActive) -> {
+                new Wish(addition, Optional.of(task.name()), held -> {
                     TaskDraft draft = new TaskDraft(task, held, requester);
                     switch (task.kind()) {
                         case ADD_PERSON, REMOVE_PERSON, REPLACE_PERSON -> new PersonTasks(draft).edit(addition);
                         case ADD_PROJECT ->
                             new ClientTasks(draft)
-                                    .addProject(
-                                            addition.orElseThrow(() -> Fault.ARGUMENTS_BAD.because(
-                                                    "the task does not declare the project")),
-                                            isActive);
-                        case REMOVE_PROJECT -> new ClientTasks(draft).removeProject(isActive);
+                                    .addProject(addition.orElseThrow(() ->
+                                            Fault.ARGUMENTS_BAD.because("the task does not declare the project")));
+                        case REMOVE_PROJECT -> new ClientTasks(draft).removeProject();
                         case RENEW -> new ClientTasks(draft).renew();
                     }
                     return draft.token;
@@ -153,9 +149,11 @@ public final class ApplyService {
      * What a caller wants.
      *
      * @param file names keys that must be read, besides those of the token's clients
-     * @param token gives the token that is wanted, from what it has and from which of its keys are active
+     * @param client the client whose keys' states must be read
+     * @param token gives the token that is wanted, from what it has
      */
-    private record Wish(Optional<DeclaredToken> file, BiFunction<TokenState, Predicate<String>, DeclaredToken> token) {}
+    private record Wish(
+            Optional<DeclaredToken> file, Optional<String> client, Function<TokenState, DeclaredToken> token) {}
 
     private TaskOutcome run(Session session, Options options, Wish wish) {
         Stream.concat(options.account().stream(), Stream.of(options.defaultAccount()))
@@ -163,8 +161,11 @@ public final class ApplyService {
         try (UserView user = userView(session)) {
             TaskOutcome done = NamedKeys.retrying(() -> new Attempt(session, user.session(), wish, options).result());
             Status status = done.outcome().status();
-            if (options.mode() == Mode.APPLY && (status == Status.APPLIED || status == Status.UNCHANGED)) {
-                // Also when nothing has changed, since an earlier run may have failed here.
+            // It also waits if nothing has changed, since an earlier run may have failed here.
+            // It does not wait with new API tokens, which a failure would lose.
+            if (options.mode() == Mode.APPLY
+                    && (status == Status.APPLIED || status == Status.UNCHANGED)
+                    && done.apiTokens().isEmpty()) {
                 session.access().saving().requireAllSaved(session.access().token());
             }
             return done;
@@ -212,7 +213,7 @@ public final class ApplyService {
         private List<ByteBuffer> claims = List.of();
 
         private final Map<String, NamedKey> named = new TreeMap<>();
-        private final Set<String> active = new HashSet<>();
+        private final Set<String> active;
         private final Set<Holder> pins;
         private List<ApiToken> apiTokens = List.of();
 
@@ -238,19 +239,26 @@ public final class ApplyService {
             clients.stream()
                     .flatMap(client -> client.keys().stream())
                     .filter(KeyKinds::isLabel)
-                    .distinct()
-                    .forEach(this::readForClient);
+                    .forEach(label -> named.computeIfAbsent(label, this::readUnlessDamaged));
+            this.active = clients.stream()
+                    .filter(client -> wish.client().equals(Optional.of(client.name())))
+                    .flatMap(client -> client.keys().stream())
+                    .filter(this::isActive)
+                    .collect(Collectors.toSet());
         }
 
-        /** A damaged key that only a client names must not hold up the change. */
-        private void readForClient(String label) {
-            NamedKey key = Objects.requireNonNullElseGet(named.get(label), () -> NamedKey.read(user.access(), label));
-            if (key.damage().isEmpty()) {
-                named.put(label, key);
-                key.current()
-                        .filter(version -> new KeyLookup(parts.named(), user).state(version.key()) == KeyState.ACTIVE)
-                        .ifPresent(version -> active.add(label));
-            }
+        /** Reads a key that only a client names. Its damage must not hold up the change. */
+        private @Nullable NamedKey readUnlessDamaged(String label) {
+            NamedKey key = NamedKey.read(user.access(), label);
+            return key.damage().isEmpty() ? key : null;
+        }
+
+        private boolean isActive(String label) {
+            return Optional.ofNullable(named.get(label))
+                    .filter(key -> key.damage().isEmpty())
+                    .flatMap(NamedKey::current)
+                    .filter(version -> new KeyLookup(parts.named(), user).state(version.key()) == KeyState.ACTIVE)
+                    .isPresent();
         }
 
         TaskOutcome result() {
@@ -269,7 +277,8 @@ public final class ApplyService {
             }
             TokenState held = TokenState.of(state, named.values());
             held.pins.addAll(pins);
-            Plan plan = new Plan(wish.token().apply(held, active::contains), held, options);
+            held.active.addAll(active);
+            Plan plan = new Plan(wish.token().apply(held), held, options);
             if (state.isRestored()) {
                 plan.held
                         .all(Kind.WEBHOOK)

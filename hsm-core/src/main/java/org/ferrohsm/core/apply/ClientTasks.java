@@ -4,7 +4,6 @@ package org.ferrohsm.core.apply;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.access.Clients;
 import org.ferrohsm.core.admin.ClientOperations.CredentialInfo;
@@ -23,13 +22,8 @@ record ClientTasks(TaskDraft draft) {
     /** What makes the credentials that no change can make. */
     static final String OTHER_COMMANDS = "`client remote`, `client kmip`, `client jwt` or `client certificate`";
 
-    /** The labels that a project's own keys can have. */
-    static List<String> keysOf(String project) {
-        return List.of(project, project + "-openpgp");
-    }
-
     /** {@code addition} declares the client, and the keys that are made for it. */
-    void addProject(DeclaredToken addition, Predicate<String> isActive) {
+    void addProject(DeclaredToken addition) {
         String name = draft.task.name();
         Fields client = Optional.ofNullable(addition.all(Kind.CLIENT).get(name))
                 .orElseThrow(() -> Fault.ARGUMENTS_BAD.because("the task does not declare the client " + name))
@@ -41,7 +35,7 @@ record ClientTasks(TaskDraft draft) {
         } else {
             addition.all(Kind.KEY).keySet().forEach(this::requireNew);
             for (String label : client.list("keys")) {
-                if (draft.held.get(Kind.KEY, label).isPresent() && !isActive.test(label)) {
+                if (draft.held.get(Kind.KEY, label).isPresent() && !draft.held.active.contains(label)) {
                     throw Fault.ARGUMENTS_BAD.because(
                             "the key " + label + " is not active, so the project could not sign."
                                     + " If it is suspended, first run `ferrohsm key resume " + label + "`");
@@ -99,7 +93,7 @@ record ClientTasks(TaskDraft draft) {
     }
 
     /** Its own keys are suspended, because that can be undone, and an OpenPGP key may still have to be revoked. */
-    void removeProject(Predicate<String> isActive) {
+    void removeProject() {
         String name = draft.task.name();
         String title = Removals.ofProject(name);
         Optional<Fields> client = draft.held.get(Kind.CLIENT, name);
@@ -115,7 +109,10 @@ record ClientTasks(TaskDraft draft) {
         draft.removeClient(name);
         draft.editAccounts((rule, accounts) -> accounts.remove(RequesterId.clientLogin(name)));
         for (String label : client.orElse(Fields.NONE).list("keys")) {
-            draft.held.get(Kind.KEY, label).filter(key -> isActive.test(label)).ifPresent(key -> stop(label, key));
+            draft.held
+                    .get(Kind.KEY, label)
+                    .filter(key -> draft.held.active.contains(label))
+                    .ifPresent(key -> stop(label, key));
         }
     }
 
@@ -123,7 +120,9 @@ record ClientTasks(TaskDraft draft) {
         boolean isShared = draft.token.all(Kind.CLIENT).values().stream()
                 .anyMatch(other -> other.fields().list("allow").contains(Right.SIGN.toString())
                         && Glob.matchesAny(other.fields().list("keys"), label));
-        if (draft.task.keepsKeys() || isShared || !keysOf(draft.task.name()).contains(label)) {
+        if (draft.task.keepsKeys()
+                || isShared
+                || !ProjectKeys.of(draft.task.name()).contains(label)) {
             draft.steps.notes().add("The key " + label + " stays active" + (isShared ? ", for another client." : "."));
             return;
         }

@@ -61,6 +61,11 @@ public final class DeclaredToken {
         return items.computeIfAbsent(kind, absent -> new TreeMap<>());
     }
 
+    /** Whether it was made from what the token has now. It is then not outdated, and whatever it lacks has been taken out on purpose. */
+    boolean isFromToken() {
+        return task.isPresent();
+    }
+
     /** The labels of its keys. */
     public Set<String> keys() {
         return Set.copyOf(all(Kind.KEY).keySet());

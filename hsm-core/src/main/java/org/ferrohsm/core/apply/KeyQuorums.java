@@ -28,7 +28,7 @@ record KeyQuorums(Plan plan, PolicyDocument policy) {
 
     /** Refuses a change after which the use of one of its keys could never be approved, although each rule has enough people. */
     void check() {
-        if (plan.file.task.isPresent()) {
+        if (plan.file.isFromToken()) {
             plan.after(Kind.KEY).forEach((label, key) -> check(facts(key, label), SourceLine.NONE));
             return;
         }

@@ -5,6 +5,8 @@ package org.ferrohsm.core.apply;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.ferrohsm.audit.record.AuditAction;
@@ -35,6 +37,13 @@ final class KmipCredential {
     /** The client of any credential's item. */
     static String clientOf(String item) {
         return item.split(SEPARATOR, -1)[0];
+    }
+
+    /** The items among these that are a client's. */
+    static List<String> ofClient(String client, Map<String, ?> items) {
+        return items.keySet().stream()
+                .filter(item -> clientOf(item).equals(client))
+                .toList();
     }
 
     /** Whether a file names a certificate that is enrolled already, by its fingerprint. */

@@ -58,7 +58,7 @@ final class PeoplePlan {
                     .get(() -> others.plus(approver));
         }
         People enrolled = after;
-        if (file.task.isEmpty()) {
+        if (!file.isFromToken()) {
             People.groupsByPerson(held.people.all()).keySet().stream()
                     .filter(person -> enrolled.all().stream()
                             .noneMatch(key -> key.person().equals(person)))

@@ -145,11 +145,7 @@ record PersonTasks(TaskDraft draft) {
                     .add("The API tokens of " + name + " end with this change, because " + person
                             + " may know them. Give its programs the new one.");
         }
-        if (draft.token
-                .all(Kind.CREDENTIAL)
-                .keySet()
-                .removeIf(item -> KmipCredential.isNamed(item)
-                        && KmipCredential.clientOf(item).equals(name))) {
+        if (draft.removeCredentials(name, KmipCredential::isNamed)) {
             draft.steps
                     .notes()
                     .add("Warning: the KMIP certificates of " + name + " end with this change, because " + person

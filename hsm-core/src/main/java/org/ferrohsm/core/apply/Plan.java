@@ -71,6 +71,7 @@ public final class Plan {
     private final List<String> warnings = new ArrayList<>();
 
     private final Map<String, Item> items = new TreeMap<>();
+    private final Removals removals;
     private final Optional<PolicyDocument> policy;
     private final ChangeText change;
 
@@ -78,7 +79,8 @@ public final class Plan {
         this.file = file;
         this.held = held;
         this.options = options;
-        new Removals(this).holdBack();
+        removals = new Removals(file, held, options.again());
+        seen.addAll(removals.remembered());
         policy = planPolicy();
         new PeoplePlan(this, policy).plan();
         file.all(Kind.KEY).forEach(this::planKey);
@@ -214,9 +216,9 @@ public final class Plan {
         return true;
     }
 
-    /** Whether something that is missing was there before. A repeat must not undo an emergency measure. */
+    /** Whether something that is missing stays out, which it then notes. A repeat must not undo an emergency measure. */
     boolean isHeldBack(String title) {
-        if (options.again() || file.task.isPresent() || !held.seen.contains(title)) {
+        if (!removals.holdsBack(title)) {
             return false;
         }
         seen.add(title);
@@ -238,8 +240,7 @@ public final class Plan {
             return;
         }
         boolean isRevoked = kind == Kind.CREDENTIAL && losesCredentials(KmipCredential.clientOf(name));
-        // A task starts from all that the token has, so it has taken out what is missing.
-        if (((options.prune() || file.task.isPresent()) && kind != Kind.ISSUER) || isRevoked) {
+        if (((options.prune() || file.isFromToken()) && kind != Kind.ISSUER) || isRevoked) {
             put(kind, name, Optional.empty());
             return;
         }
@@ -311,7 +312,7 @@ public final class Plan {
         } else if (!tags.isEmpty() && !after.equals(before)) {
             throw declared.line()
                     .wrong("a key with tags cannot be used without a policy: "
-                            + (file.task.isEmpty() ? "name one in \"policy\"" : "begin with `ferrohsm setup`"));
+                            + (file.isFromToken() ? "begin with `ferrohsm setup`" : "name one in \"policy\""));
         }
         want(Kind.KEY, label, after);
     }
@@ -337,14 +338,13 @@ public final class Plan {
     }
 
     private void planClient(String name, Declared declared) {
-        List<String> returning = new Removals(this).returningOwners(name, wanted(name, declared));
+        List<String> returning = removals.returningOwners(name, wanted(name, declared));
         if (!returning.isEmpty()) {
             notes.add("The client " + name + " is left as it is, because its owner " + returning.get(0)
                     + " in the file has left. Correct the file, or use --again.");
             Stream.of(Kind.CLIENT, Kind.CREDENTIAL)
-                    .forEach(kind -> held.all(kind).keySet().stream()
-                            .filter(item -> KmipCredential.clientOf(item).equals(name))
-                            .forEach(item -> keep(kind, item)));
+                    .forEach(kind ->
+                            KmipCredential.ofClient(name, held.all(kind)).forEach(item -> keep(kind, item)));
             return;
         }
         List<String> earlier = held.get(Kind.CLIENT, name).orElse(Fields.NONE).list("issuers");
@@ -431,7 +431,7 @@ public final class Plan {
         want(Kind.WEBHOOK, name, declared.fields().with("account", staysByHand ? "" : account(before)));
     }
 
-    /** Without its address, a webhook can only stay as it is. */
+    /** Keeps a webhook that the file names without its address, and refuses any change to it. */
     private void keepWebhook(String name, Declared declared, Optional<Fields> before) {
         Optional<Fields> same = before.filter(old -> old.equals(old.with(declared.fields()))
                 && options.account().stream().allMatch(old.text("account")::equals));

@@ -23,7 +23,7 @@ import org.ferrohsm.core.governance.people.Approver;
 import org.ferrohsm.core.token.PrivateRows;
 
 /** The client and the credential that a file implies if it allows a person to suspend keys (ADR 72). */
-final class SignInCredential {
+public final class SignInCredential {
     /** What the credential's item has in place of a JWT identity. */
     static final Fields PURPOSE = Fields.NONE.with("for", "sign-ins");
 
@@ -53,7 +53,7 @@ final class SignInCredential {
     }
 
     /** Whether a client is this one, and not one with rights that somebody has given the same name. */
-    static boolean isImplied(String name, Fields client) {
+    public static boolean isImplied(String name, Fields client) {
         return name.equals(SignInFile.CLIENT) && client.list("allow").isEmpty();
     }
 

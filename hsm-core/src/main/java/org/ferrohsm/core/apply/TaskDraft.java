@@ -4,10 +4,12 @@ package org.ferrohsm.core.apply;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.admin.ChangeOperations.Task;
 import org.ferrohsm.core.admin.ClientOperations.CredentialInfo;
@@ -55,9 +57,17 @@ final class TaskDraft {
 
     void removeClient(String name) {
         token.all(Kind.CLIENT).remove(name);
-        token.all(Kind.CREDENTIAL)
+        removeCredentials(name, item -> true);
+    }
+
+    /** Removes those of a client's credentials whose items' names pass the test, and says whether there were any. */
+    boolean removeCredentials(String client, Predicate<String> test) {
+        Map<String, Declared> credentials = token.all(Kind.CREDENTIAL);
+        return credentials
                 .keySet()
-                .removeIf(item -> KmipCredential.clientOf(item).equals(name));
+                .removeAll(KmipCredential.ofClient(client, credentials).stream()
+                        .filter(test)
+                        .toList());
     }
 
     void addApiToken(String client) {

@@ -61,6 +61,9 @@ final class TokenState {
     /** Who has a PIN under their own name. */
     final Set<Holder> pins = new TreeSet<>();
 
+    /** The active keys of the client that a task is about. */
+    final Set<String> active = new HashSet<>();
+
     /** What the clock shows. */
     final Instant now;
 

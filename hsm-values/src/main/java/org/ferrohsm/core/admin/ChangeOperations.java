@@ -167,7 +167,10 @@ public interface ChangeOperations {
     /** For an SO who is one of the daemon's officers: applies what the file says about the session's token. */
     Outcome apply(long session, Declaration declaration, Options options);
 
-    /** Like {@link #apply}, for a task. It ignores {@link Options#prune}. */
+    /**
+     * Like {@link #apply}, for a task. It ignores {@link Options#prune}. If it returns API tokens, it has not waited for the backup of
+     * new keys: keep the tokens, and then call {@link KeyOperations#awaitSaved}.
+     */
     TaskOutcome perform(long session, Task task, Options options);
 
     /** For an SO who is one of the daemon's officers: what the session's token has. */

@@ -34,12 +34,19 @@ final class EverydayTasks {
 
     /** Runs a task, which may take only one round of votes. */
     private static Outcome run(World world, String task, boolean makesTokens) {
-        String line =
-                task + (makesTokens ? " --out " + world.newFile("token", "").getParent() : "");
+        Path out = Folders.create(world.newPath("tokens"));
+        String line = task + (makesTokens ? " --out " + out : "");
+        boolean hadProject = hasClient(world, "plugin");
         List<Outcome> answers = new ArrayList<>();
         Outcome outcome = world.honest.run(line, answers::add);
         if (answers.stream().filter(Outcome::isWaiting).count() > 1 && world.progress.isCalm()) {
             world.fail(Check.PROGRESS, Commands.verb(line) + " takes more than one round of votes", outcome.text());
+        }
+        if (outcome.text().contains("no place of backup.to")
+                && !hadProject
+                && hasClient(world, "plugin")
+                && Folders.files(out).isEmpty()) {
+            world.fail(Check.PROGRESS, "an approved API token is lost while the place is away", outcome.text());
         }
         return outcome;
     }

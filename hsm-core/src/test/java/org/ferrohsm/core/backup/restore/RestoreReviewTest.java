@@ -11,11 +11,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.ferrohsm.core.backup.place.FolderPlace;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmRestore;
@@ -115,6 +117,29 @@ class RestoreReviewTest {
         assertEquals(List.of(), texts(review, "Undone"));
         String unknown = texts(review, "Unknown").toString();
         assertTrue(unknown.matches(".*changes after that time cannot be listed.*could not be read.*"), unknown);
+    }
+
+    @Test
+    void the_copy_of_a_later_chain_is_deleted_once_its_changes_are_listed() throws IOException {
+        backUpAndThen(governed -> {});
+        store.later = Duration.ofDays(8);
+        try (HsmFixture fixture = store.open()) {
+            fixture.hsm.continuousBackups().flush();
+            BackedUpStore.key(fixture, BackedUpStore.login(fixture), "later");
+            BackedUpStore.save(fixture);
+        }
+        assertEquals(2, store.chains().size());
+        Path scratch = Files.createDirectory(folder.resolve("scratch"));
+        PlaceReader reader =
+                new PlaceReader(new FolderPlace(store.place), config(Map.of()).unsealer(), scratch, UNSEEN);
+        Until until = Until.record(lastSaved);
+
+        PlaceReader.Chosen chosen = reader.withLater(reader.fetch(new Selection("", until, false)), until);
+
+        assertTrue(chosen.later().orElseThrow().sentences().toString().contains("later"));
+        try (Stream<Path> left = Files.list(scratch)) {
+            assertEquals(List.of(chosen.copy().folder()), left.toList());
+        }
     }
 
     private UUID backUpAndThen(Consumer<GovernedToken> changes) throws IOException {
