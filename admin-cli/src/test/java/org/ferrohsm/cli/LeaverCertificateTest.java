@@ -43,6 +43,8 @@ class LeaverCertificateTest extends KmipFixture {
         JsonNode old = applies(0, "");
         assertEquals("unchanged", old.get("status").asText());
         assertContains(old.get("notes").toString(), "its owner cy in the file has left");
+        edit("ferrohsm.json", "\"owners\": [\"cy\"]", "\"owners\": [\"dba\"]");
+        assertContains(applies(0, "").get("notes").toString(), "The credential db1/sha256:");
         assertContains(applies(17, " --again").get("difference").toString(), "+ approver cy");
     }
 }

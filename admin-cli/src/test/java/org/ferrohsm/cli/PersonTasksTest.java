@@ -3,6 +3,7 @@
 package org.ferrohsm.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -114,6 +115,58 @@ class PersonTasksTest extends EverydayFixture {
 
         task("approver remove ann --person");
         assertHas(task("person remove ann"), "~ client sign-ins: owners ann → bob");
+    }
+
+    @Test
+    void a_removal_that_has_nothing_left_to_change_is_remembered() throws IOException {
+        writeSetup("--signs files,git");
+        setUp();
+        exits(17, "approver remove cy --person" + SO);
+        approve();
+        exits(0, "approver remove cy --person" + SO);
+        assertHas(exits(0, "person remove cy" + SO).out(), "Nothing to change");
+        assertExportChangesNothing();
+
+        assertHas(applies(0, "").toString(), "The approver cy was removed or revoked");
+    }
+
+    @Test
+    void a_removal_cancels_any_invitation_and_closes_the_request_to_join() throws IOException {
+        setUpServer();
+        exits(17, "person add fay --like bob" + SO);
+        applies(0, "");
+        exits(17, "person add fay --like bob --public @/fay.key.pub" + SO);
+
+        assertHas(exits(0, "person remove fay" + SO).out(), "Cancelled the invitation of fay");
+
+        assertEquals(List.of(), column("approval list", "id"));
+    }
+
+    @Test
+    void a_leaver_returns_only_with_the_votes_on_a_change_that_was_asked_for_again() throws IOException {
+        setUpServer();
+        task("person remove ann");
+        applies(17, " --again");
+        BOB.votes(operator, Verdict.DENY);
+        applies(8, "");
+        edit("ferrohsm.json", "\"dev\"", "\"ops\"");
+        assertFalse(applies(17, "").get("difference").toString().contains("approver ann"));
+
+        applies(17, " --again");
+        BOB.votes(operator, Verdict.APPROVE);
+        CY.votes(operator, Verdict.APPROVE);
+
+        assertHas(applies(0, "").get("difference").toString(), "+ approver ann");
+    }
+
+    @Test
+    void somebody_who_has_rejoined_gets_another_key_by_file() throws IOException {
+        setUpServer();
+        task("person remove ann");
+        task("person add ann --like bob --public @/ann.key.pub");
+        edit("ferrohsm.json", "\"ann.key.pub\"", "\"ann.key.pub\", \"laptop\": \"fay.key.pub\"");
+
+        assertHas(applies(17, "").get("difference").toString(), "+ approver laptop");
     }
 
     @Test

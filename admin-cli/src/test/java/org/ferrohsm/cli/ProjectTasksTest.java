@@ -70,6 +70,26 @@ class ProjectTasksTest extends EverydayFixture {
     }
 
     @Test
+    void a_client_that_the_policy_bars_keeps_no_key_active_and_an_older_file_makes_no_new_one() throws IOException {
+        writeSetup("--signs files,git --ci token --ci-owner dev");
+        edit("policy.json", "client:*", "client:ci");
+        setUp();
+        task(ADD);
+        task("client add wide --owner dev --allow sign --keys plu*");
+        exits(0, "apply --export @/older" + SO);
+        edit("older/ferrohsm.json", "\"policy\": \"policy.json\",", "");
+
+        assertHas(task("project remove plugin"), "~ key plugin: it becomes suspended");
+
+        String destroy = "key destroy plugin --yes" + USER;
+        exits(17, destroy);
+        approve();
+        exits(0, destroy);
+        assertExportChangesNothing();
+        assertHas(exits(0, "apply @/older/ferrohsm.json" + SO).out(), "The key plugin");
+    }
+
+    @Test
     void another_officer_does_not_get_an_approved_api_token() throws IOException {
         setUpServer();
         String other = ownPin("eve", true);

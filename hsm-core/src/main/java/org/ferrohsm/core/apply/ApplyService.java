@@ -19,6 +19,7 @@ import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.access.ClientCall;
 import org.ferrohsm.core.access.Clients;
 import org.ferrohsm.core.access.IdentityClaims;
+import org.ferrohsm.core.access.Invitations;
 import org.ferrohsm.core.access.Names;
 import org.ferrohsm.core.admin.ChangeOperations.ApiToken;
 import org.ferrohsm.core.admin.ChangeOperations.Contents;
@@ -33,6 +34,7 @@ import org.ferrohsm.core.admin.ChangeOperations.Task;
 import org.ferrohsm.core.admin.ChangeOperations.TaskKind;
 import org.ferrohsm.core.admin.ChangeOperations.TaskOutcome;
 import org.ferrohsm.core.admin.ClientOperations.Client;
+import org.ferrohsm.core.admin.PeopleOperations.InvitationInfo;
 import org.ferrohsm.core.admin.WebhookFile;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -77,6 +79,7 @@ public final class ApplyService {
             IdentityClaims claims,
             Issuers issuers,
             IssuerDirectory directory,
+            Invitations invitations,
             SecureRandom random) {}
 
     private final Parts parts;
@@ -109,6 +112,9 @@ public final class ApplyService {
             throw e.fault().because(WrongLine.why(e), e);
         }
         RequesterId requester = Gate.requester(session).id();
+        Set<String> invited = parts.invitations().list(session).stream()
+                .map(InvitationInfo::person)
+                .collect(Collectors.toSet());
         return run(
                 session,
                 new Options(
@@ -121,7 +127,8 @@ public final class ApplyService {
                 new Wish(addition, Optional.of(task.name()), held -> {
                     TaskDraft draft = new TaskDraft(task, held, requester);
                     switch (task.kind()) {
-                        case ADD_PERSON, REMOVE_PERSON, REPLACE_PERSON -> new PersonTasks(draft).edit(addition);
+                        case ADD_PERSON, REMOVE_PERSON, REPLACE_PERSON ->
+                            new PersonTasks(draft, invited).edit(addition);
                         case ADD_PROJECT ->
                             new ClientTasks(draft)
                                     .addProject(addition.orElseThrow(() ->
@@ -278,7 +285,8 @@ public final class ApplyService {
             TokenState held = TokenState.of(state, named.values());
             held.pins.addAll(pins);
             held.active.addAll(active);
-            Plan plan = new Plan(wish.token().apply(held), held, options);
+            Plan own = new Plan(wish.token().apply(held), held, options);
+            Plan plan = own.removals.concernFile() ? askedAgain(own, state).orElse(own) : own;
             if (state.isRestored()) {
                 plan.held
                         .all(Kind.WEBHOOK)
@@ -290,6 +298,29 @@ public final class ApplyService {
                                                 + " as the original does. In a trial, delete the webhook's file before you start the service."));
             }
             return plan;
+        }
+
+        /** The plan with {@code --again}, if that is waiting or was refused. Its repeats, such as those of {@code --wait}, lack the option. */
+        private Optional<Plan> askedAgain(Plan own, Changes.State state) {
+            Plan again;
+            try {
+                again = new Plan(
+                        own.file,
+                        own.held,
+                        new Options(
+                                options.mode(),
+                                options.prune(),
+                                true,
+                                options.account(),
+                                options.defaultAccount(),
+                                options.keys()));
+            } catch (HsmException e) {
+                // Nobody can have asked for a change that is refused.
+                return Optional.empty();
+            }
+            return state.request(again.change())
+                    .filter(last -> !last.state().isOver() || isRefused(Optional.of(last)))
+                    .map(last -> again);
         }
 
         private Outcome run() {
@@ -347,8 +378,8 @@ public final class ApplyService {
             return changes.write(keys, requester, writer -> {
                 Plan plan = requireSame(earlier, writer);
                 if (steps.isEmpty()) {
-                    writer.remember(plan.seen);
-                    writer.supersede(plan.held::outdates);
+                    writer.remember(plan.isComplete ? plan.seenAfterwards() : plan.seen);
+                    writer.supersede(plan::outdates);
                     return plan.outcome(plan.isComplete ? Status.UNCHANGED : Status.INCOMPLETE, Optional.empty());
                 }
                 Optional<RequestRecord> last = writer.state().request(plan.change());
@@ -370,8 +401,7 @@ public final class ApplyService {
                     writer.remember(plan.seen);
                     return plan.outcome(Status.PENDING, waiting);
                 }
-                writer.remember(
-                        Stream.concat(plan.seen.stream(), plan.made.stream()).collect(Collectors.toSet()));
+                writer.remember(plan.seenAfterwards());
                 return plan.outcome(
                         Status.APPLIED,
                         last.filter(each -> !each.state().isOver())

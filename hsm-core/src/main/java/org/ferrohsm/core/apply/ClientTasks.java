@@ -117,9 +117,8 @@ record ClientTasks(TaskDraft draft) {
     }
 
     private void stop(String label, Fields key) {
-        boolean isShared = draft.token.all(Kind.CLIENT).values().stream()
-                .anyMatch(other -> other.fields().list("allow").contains(Right.SIGN.toString())
-                        && Glob.matchesAny(other.fields().list("keys"), label));
+        boolean isShared = draft.token.all(Kind.CLIENT).entrySet().stream()
+                .anyMatch(other -> canSign(other.getKey(), other.getValue().fields(), KeyQuorums.facts(key, label)));
         if (draft.task.keepsKeys()
                 || isShared
                 || !ProjectKeys.of(draft.task.name()).contains(label)) {
@@ -134,6 +133,16 @@ record ClientTasks(TaskDraft draft) {
                 .add("The key " + label
                         + " is suspended by this change, and is kept. Those who have its public key still trust it."
                         + " `ferrohsm key resume` brings it back, and `ferrohsm key destroy` ends it.");
+    }
+
+    private boolean canSign(String name, Fields client, KeyFacts key) {
+        return client.list("allow").contains(Right.SIGN.toString())
+                && Glob.matchesAny(client.list("keys"), key.label())
+                && draft.held
+                        .policy
+                        .flatMap(policy -> policy.bars(
+                                RequesterId.ofClient(name, client.list("owners")), GovernedOperation.SIGN, key))
+                        .isEmpty();
     }
 
     /** Without a name, it renews what ends soon or has ended. The old credentials work until they expire. */

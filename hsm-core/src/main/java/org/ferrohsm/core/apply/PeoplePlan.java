@@ -26,9 +26,6 @@ import org.ferrohsm.core.governance.policy.Quorum;
 
 /** The part of a plan that is about people: their keys, who still lacks one, and whether every quorum can be met. */
 final class PeoplePlan {
-    /** Marks in {@link TokenState#seen} somebody who is waited for, so that `person remove` knows them. */
-    static final String INVITED = "invited ";
-
     private final Plan plan;
     private final DeclaredToken file;
     private final TokenState held;
@@ -182,7 +179,6 @@ final class PeoplePlan {
         } else if (isLeftOut(person)) {
             plan.seen.add(title);
         } else if (!plan.isHeldBack(title)) {
-            plan.seen.add(INVITED + person);
             plan.missing.add(new MissingPerson(person, needsKeyFile));
         }
     }

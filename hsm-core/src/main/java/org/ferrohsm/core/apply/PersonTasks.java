@@ -25,8 +25,12 @@ import org.ferrohsm.core.governance.people.Approver;
 import org.ferrohsm.core.governance.policy.ApprovalTerms;
 import org.ferrohsm.core.governance.policy.PolicyRule;
 
-/** The edits by which a person joins, leaves or is replaced. */
-record PersonTasks(TaskDraft draft) {
+/**
+ * The edits by which a person joins, leaves or is replaced.
+ *
+ * @param invited the people who have an open invitation
+ */
+record PersonTasks(TaskDraft draft, Set<String> invited) {
     private static final List<String> ROLES = List.of("groups", "allow", "accounts");
 
     /** {@code addition} declares the person who joins, if there is one. */
@@ -111,15 +115,11 @@ record PersonTasks(TaskDraft draft) {
         if (!hadKey
                 && clients.isEmpty()
                 && pins.isEmpty()
+                && !invited.contains(person)
                 && Collections.disjoint(
-                        draft.held.seen,
-                        List.of(
-                                Removals.ofPerson(person),
-                                Kind.APPROVER + " " + person,
-                                PeoplePlan.INVITED + person))) {
-            throw Fault.ARGUMENTS_BAD.because(
-                    "the token knows nobody named " + person
-                            + ": see `ferrohsm approver list`, `ferrohsm user list` and `ferrohsm client list`. `ferrohsm approver invite NAME --cancel` ends an invitation");
+                        draft.held.seen, List.of(Removals.ofPerson(person), Kind.APPROVER + " " + person))) {
+            throw Fault.ARGUMENTS_BAD.because("the token knows nobody named " + person
+                    + ": see `ferrohsm approver list`, `ferrohsm user list` and `ferrohsm client list`");
         }
         draft.steps.remembered().add(Removals.ofPerson(person));
     }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.core.access.Clients;
 import org.ferrohsm.core.admin.ChangeOperations.MissingPerson;
@@ -47,6 +48,7 @@ public final class Plan {
     final DeclaredToken file;
     final TokenState held;
     final Options options;
+    final Removals removals;
     final List<String> notes = new ArrayList<>();
     final List<MissingPerson> missing = new ArrayList<>();
 
@@ -71,7 +73,6 @@ public final class Plan {
     private final List<String> warnings = new ArrayList<>();
 
     private final Map<String, Item> items = new TreeMap<>();
-    private final Removals removals;
     private final Optional<PolicyDocument> policy;
     private final ChangeText change;
 
@@ -158,6 +159,19 @@ public final class Plan {
         return Stream.of(gainedFetches, first, lostFetches, concernsClients ? uselessRights : List.<String>of())
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    /** What to remember once the token is as it was asked to be. */
+    Set<String> seenAfterwards() {
+        return Stream.concat(seen.stream(), made.stream()).collect(Collectors.toSet());
+    }
+
+    /** Whether a change that waits must end although this plan has no steps: it starts from something else, or adds a person who leaves. */
+    boolean outdates(ChangeText waiting) {
+        return held.outdates(waiting)
+                || waiting.steps(Kind.APPROVER).stream()
+                        .flatMap(key -> key.after().stream())
+                        .anyMatch(key -> made.contains(Removals.ofPerson(key.text("person"))));
     }
 
     ChangeText change() {
@@ -338,7 +352,7 @@ public final class Plan {
     }
 
     private void planClient(String name, Declared declared) {
-        List<String> returning = removals.returningOwners(name, wanted(name, declared));
+        List<String> returning = removals.returningOwners(wanted(name, declared));
         if (!returning.isEmpty()) {
             notes.add("The client " + name + " is left as it is, because its owner " + returning.get(0)
                     + " in the file has left. Correct the file, or use --again.");

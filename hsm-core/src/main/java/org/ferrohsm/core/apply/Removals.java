@@ -2,42 +2,43 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.apply;
 
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.ferrohsm.core.governance.change.Fields;
 import org.ferrohsm.core.governance.change.Kind;
 
-/** Keeps an older file from bringing back what has been removed, by hand or by a task. {@code --again} undoes the removals that the file names. */
+/**
+ * Keeps an older file from bringing back what has been removed, unless {@code --again} is given. A removal by hand is remembered for as
+ * long as the files name it. A task's removal is remembered until the token has the person, the project or the credential again.
+ */
 final class Removals {
     private static final String PERSON = "leaver ";
     private static final String PROJECT = "project ";
+    private static final String CREDENTIAL = "ended ";
 
     private final DeclaredToken file;
     private final TokenState held;
-    private final boolean again;
+    private final boolean applies;
     private final Set<String> remembered = new HashSet<>();
 
-    /** The titles of what the file names of removed people and projects. */
+    /** The titles of what the file names, and a task has removed. */
     private final Set<String> titles = new HashSet<>();
 
     Removals(DeclaredToken file, TokenState held, boolean again) {
         this.file = file;
         this.held = held;
-        this.again = again;
-        Map<String, List<String>> named = new HashMap<>();
-        file.clients().forEach(client -> {
-            named.put(ofProject(client.name()), List.of(Kind.CLIENT + " " + client.name()));
-            client.owners().forEach(owner -> named.put(ofPerson(owner), List.of()));
-        });
-        file.people.keySet().forEach(person -> named.put(ofPerson(person), titlesOf(person)));
+        this.applies = !again && !file.isFromToken();
         for (String line : held.seen) {
-            if ((line.startsWith(PERSON) || line.startsWith(PROJECT)) && !(again && named.containsKey(line))) {
-                remembered.add(line);
-                titles.addAll(named.getOrDefault(line, List.of()));
+            String name = line.substring(line.indexOf(' ') + 1);
+            if (line.startsWith(PERSON) && !held.hasPerson(name)) {
+                remember(line, file.people.containsKey(name), titlesOfPerson(name));
+            } else if (line.startsWith(PROJECT) && held.get(Kind.CLIENT, name).isEmpty()) {
+                remember(line, file.all(Kind.CLIENT).containsKey(name), titlesOfProject(name));
+            } else if (line.startsWith(CREDENTIAL)
+                    && held.get(Kind.CREDENTIAL, name).isEmpty()) {
+                remember(line, file.all(Kind.CREDENTIAL).containsKey(name), Stream.of(Kind.CREDENTIAL + " " + name));
             }
         }
     }
@@ -51,6 +52,31 @@ final class Removals {
         return PROJECT + name;
     }
 
+    static String ofCredential(String item) {
+        return CREDENTIAL + item;
+    }
+
+    private void remember(String line, boolean isInFile, Stream<String> its) {
+        remembered.add(line);
+        if (isInFile) {
+            its.forEach(titles::add);
+        }
+    }
+
+    private Stream<String> titlesOfPerson(String person) {
+        return Stream.concat(
+                Stream.of("person " + person, "key file of " + person),
+                file.all(Kind.APPROVER).entrySet().stream()
+                        .filter(key -> key.getValue().fields().text("person").equals(person))
+                        .map(key -> Kind.APPROVER + " " + key.getKey()));
+    }
+
+    private static Stream<String> titlesOfProject(String project) {
+        return Stream.concat(
+                Stream.of(Kind.CLIENT + " " + project),
+                ProjectKeys.of(project).stream().map(label -> Kind.KEY + " " + label));
+    }
+
     /** The lines for the tasks' removals that still hold, whichever file is applied. */
     Set<String> remembered() {
         return remembered;
@@ -58,28 +84,22 @@ final class Removals {
 
     /** Whether something that the token lacks was there before, and must be left out. */
     boolean holdsBack(String title) {
-        return !again && !file.isFromToken() && (held.seen.contains(title) || titles.contains(title));
+        return applies && (held.seen.contains(title) || titles.contains(title));
     }
 
-    private List<String> titlesOf(String person) {
-        return Stream.concat(
-                        Stream.of("person " + person, "key file of " + person),
-                        file.all(Kind.APPROVER).entrySet().stream()
-                                .filter(key ->
-                                        key.getValue().fields().text("person").equals(person))
-                                .map(key -> Kind.APPROVER + " " + key.getKey()))
-                .toList();
+    /** Whether anything of the file is left out because of a task. */
+    boolean concernFile() {
+        return (applies && !titles.isEmpty())
+                || file.all(Kind.CLIENT).values().stream()
+                        .anyMatch(client -> !returningOwners(client.fields()).isEmpty());
     }
 
-    /** Those of a client's declared owners who have left, and would become owners again. */
-    List<String> returningOwners(String name, Fields client) {
-        List<String> present = held.get(Kind.CLIENT, name).orElse(Fields.NONE).list("owners");
+    /** Those of a client's declared owners who have left, and own nothing since. */
+    List<String> returningOwners(Fields client) {
         return client.list("owners").stream()
-                .filter(owner -> !file.isFromToken()
+                .filter(owner -> applies
                         && remembered.contains(ofPerson(owner))
-                        && !present.contains(owner)
-                        && held.people.all().stream()
-                                .noneMatch(key -> key.person().equals(owner)))
+                        && held.ownedBy(owner).isEmpty())
                 .toList();
     }
 }

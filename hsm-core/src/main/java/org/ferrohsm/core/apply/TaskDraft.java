@@ -4,7 +4,6 @@ package org.ferrohsm.core.apply;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -60,14 +59,17 @@ final class TaskDraft {
         removeCredentials(name, item -> true);
     }
 
-    /** Removes those of a client's credentials whose items' names pass the test, and says whether there were any. */
+    /** Removes those of a client's credentials whose items' names pass the test, and says whether there were any. Certificates are remembered. */
     boolean removeCredentials(String client, Predicate<String> test) {
-        Map<String, Declared> credentials = token.all(Kind.CREDENTIAL);
-        return credentials
-                .keySet()
-                .removeAll(KmipCredential.ofClient(client, credentials).stream()
-                        .filter(test)
-                        .toList());
+        List<String> items = KmipCredential.ofClient(client, token.all(Kind.CREDENTIAL)).stream()
+                .filter(test)
+                .toList();
+        items.forEach(item -> token.all(Kind.CREDENTIAL).remove(item));
+        items.stream()
+                .filter(KmipCredential::isNamed)
+                .map(Removals::ofCredential)
+                .forEach(steps.remembered()::add);
+        return !items.isEmpty();
     }
 
     void addApiToken(String client) {

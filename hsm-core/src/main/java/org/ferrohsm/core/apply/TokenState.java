@@ -105,6 +105,10 @@ final class TokenState {
         return Optional.ofNullable(all(kind).get(name));
     }
 
+    boolean hasPerson(String name) {
+        return people.all().stream().anyMatch(key -> key.person().equals(name));
+    }
+
     /** The clients that a person owns, apart from the service's own. */
     List<String> ownedBy(String person) {
         return all(Kind.CLIENT).entrySet().stream()

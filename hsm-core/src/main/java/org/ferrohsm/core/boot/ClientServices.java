@@ -145,6 +145,7 @@ public record ClientServices(
                 engines);
         RequestViews requests = new RequestViews(runtime.governance(), clock);
         Clients clients = new Clients(registry, claims, pins, clock, random);
+        Invitations invitations = new Invitations(persons, slots, runtime.governance(), signIns, log, random);
         return new ClientServices(
                 clients,
                 new ClientReview(registry, pins),
@@ -153,7 +154,7 @@ public record ClientServices(
                 new ClientLogins(registry, slots, runtime.sessions(), gate, runtime.auditLog(), clock, random),
                 new RemoteLogins(registry, slots, runtime.transactions(), runtime.auditLog(), clock),
                 signIns,
-                new Invitations(persons, slots, runtime.governance(), signIns, log, random),
+                invitations,
                 versionedKeys,
                 new TransitKeys(named, versionedKeys, deletion),
                 new KeySearch(new ObjectRows(random), runtime.objects()),
@@ -180,6 +181,7 @@ public record ClientServices(
                         claims,
                         issuers,
                         directory,
+                        invitations,
                         random)),
                 new FileForms(registry, clients, claims),
                 new Reissue(registry, random),

@@ -95,10 +95,17 @@ final class EverydayTasks {
         world.honest.run("apply " + file + " --again").required();
         Outcome outcome = run(world, "person remove dba --successor ops", true).required();
         if (dice.chance("old-file", 50)) {
+            if (dice.chance("asked-again", 30)) {
+                // Nobody votes on this request, and the next file asks for something else.
+                world.honest.once(Account.ROOT, "apply " + file + " --again");
+                Folders.write(file, Folders.text(file).replace("[\"kmip\"]", "[\"kmip\", \"create\"]"));
+            }
             world.honest.run("apply " + file);
             if (!hasNothing(world, "dba")) {
                 world.fail(Check.QUORUM, "an older file makes a leaver an owner again", "");
             }
+            world.honest.run(
+                    "apply " + world.newFile("corrected", Folders.text(file).replace("\"dba\"", "\"ops\"")));
         }
         Client root = world.node.user(Account.ROOT);
         if (root.direct().clients().list(root.session()).stream()
