@@ -215,7 +215,7 @@ service-invitation.run = $(call service_check,invitation)
 
 everyday.about = as root: follows production.md and everyday.md on a server with real systemd, with Chromium, and again on its replacement
 everyday.packages = test service systemd
-everyday.run = unshare --net --mount interop-tests/service/run.sh everyday
+everyday.run = interop-tests/service/run.sh && unshare --net --mount interop-tests/service/run.sh everyday
 
 service-openapi.about = checks the API against openapi.yaml, with Schemathesis
 service-openapi.packages = service
