@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -140,6 +141,9 @@ class PersonTasksTest extends EverydayFixture {
         assertHas(exits(0, "person remove fay" + SO).out(), "Cancelled the invitation of fay");
 
         assertEquals(List.of(), column("approval list", "id"));
+        exits(17, "person add gus --like bob --public @/fay.key.pub" + SO);
+        exits(0, "person remove gus" + SO);
+        assertEquals(List.of(), column("approval list", "id"));
     }
 
     @Test
@@ -167,6 +171,43 @@ class PersonTasksTest extends EverydayFixture {
         edit("ferrohsm.json", "\"ann.key.pub\"", "\"ann.key.pub\", \"laptop\": \"fay.key.pub\"");
 
         assertHas(applies(17, "").get("difference").toString(), "+ approver laptop");
+    }
+
+    @Test
+    void an_older_file_does_not_give_somebody_who_has_rejoined_their_removed_key() throws IOException {
+        setUpServer();
+        task("person remove ann");
+        task("person add ann --like bob --public @/fay.key.pub");
+        assertExportChangesNothing();
+
+        assertHas(applies(0, "").get("notes").toString(), " of ann was removed or revoked");
+    }
+
+    @Test
+    void a_former_owner_gets_no_client_back_from_an_older_file_or_a_request_that_was_open() throws IOException {
+        setUpServer();
+        task("person remove dev --successor ops");
+        applies(17, " --again");
+        exits(0, "person remove dev" + SO);
+        assertEquals(List.of(), column("approval list", "id"));
+        task("client add probe --owner dev --allow monitor");
+
+        assertHas(applies(0, "").get("notes").toString(), "its owner dev in the file has left");
+    }
+
+    @Test
+    void a_wait_for_a_change_that_was_asked_for_again_fails_if_its_request_is_closed() throws IOException {
+        setUpServer();
+        task("person remove ann");
+        AtomicBoolean isClosed = new AtomicBoolean();
+
+        Operator.Outcome outcome = Voter.watching(operator, APPLY + " --again --wait", remark -> {
+            if (!column("approval list", "id").isEmpty() && !isClosed.getAndSet(true)) {
+                exits(0, "person remove ann" + SO);
+            }
+        });
+
+        assertEquals(8, outcome.code(), outcome.out());
     }
 
     @Test

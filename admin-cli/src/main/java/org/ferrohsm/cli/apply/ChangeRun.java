@@ -34,7 +34,7 @@ record ChangeRun(Invocation invocation, Hsm hsm, Session session, long slot, App
         Outcome outcome = call.apply(Mode.APPLY, options.again());
         if (outcome.status() == Status.PENDING && invocation.approvals().isWanted()) {
             report.beforeWaiting(outcome);
-            outcome = await(outcome, mode -> call.apply(mode, false));
+            outcome = await(outcome, call, options.again());
         }
         ServiceAccount.problem(invocation.config(), hsm, session)
                 .filter(problem -> options.account().isEmpty())
@@ -73,11 +73,12 @@ record ChangeRun(Invocation invocation, Hsm hsm, Session session, long slot, App
                         .toList();
     }
 
-    private Outcome await(Outcome pending, Function<Mode, Outcome> call) {
+    /** Repeats the call until the request has ended. The repeats do not ask anew, because that would pass over a denial. */
+    private Outcome await(Outcome pending, BiFunction<Mode, Boolean, Outcome> call, boolean again) {
         AtomicReference<Outcome> last = new AtomicReference<>(pending);
         try {
             return invocation.approvals().repeat(() -> {
-                Outcome outcome = call.apply(Mode.APPLY);
+                Outcome outcome = call.apply(Mode.APPLY, false);
                 last.set(outcome);
                 if (outcome.status() == Status.PENDING) {
                     throw Fault.FUNCTION_REJECTED.awaiting(
@@ -92,7 +93,11 @@ record ChangeRun(Invocation invocation, Hsm hsm, Session session, long slot, App
             return Objects.requireNonNull(last.get());
         } catch (CliException ended) {
             // Another node may have made the change.
-            Outcome now = call.apply(Mode.CHECK);
+            Outcome now = call.apply(Mode.CHECK, false);
+            if (again && now.status() == Status.UNCHANGED) {
+                // What was asked for again may only have been left out.
+                now = call.apply(Mode.CHECK, true);
+            }
             if (now.status() == Status.UNCHANGED || now.status() == Status.DENIED) {
                 return now;
             }

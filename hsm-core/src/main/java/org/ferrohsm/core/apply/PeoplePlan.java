@@ -26,6 +26,9 @@ import org.ferrohsm.core.governance.policy.Quorum;
 
 /** The part of a plan that is about people: their keys, who still lacks one, and whether every quorum can be met. */
 final class PeoplePlan {
+    /** Marks in {@link TokenState#seen} somebody who is to join, so that `person remove` knows them. */
+    static final String JOINING = "joining ";
+
     private final Plan plan;
     private final DeclaredToken file;
     private final TokenState held;
@@ -65,6 +68,9 @@ final class PeoplePlan {
         file.people.forEach((person, declared) -> {
             requireKnownGroups(person, declared);
             findMissing(person, declared, enrolled);
+            if (!held.hasPerson(person)) {
+                plan.seen.add(JOINING + person);
+            }
         });
         policy.ifPresent(
                 document -> document.quorums().forEach((quorum, passkeys) -> check(quorum, passkeys, enrolled)));
@@ -88,10 +94,14 @@ final class PeoplePlan {
         }
     }
 
+    static String titleOfKey(String name, Fields key) {
+        return "key " + Passkey.fingerprint(HexFormat.of().parseHex(key.text("key"))) + " of " + name;
+    }
+
     /** A key that somebody has replaced by hand may have been stolen, so it is held back like one that was removed. */
     private void want(String name, Fields wanted) {
         String key = wanted.text("key");
-        String title = "key " + Passkey.fingerprint(HexFormat.of().parseHex(key)) + " of " + name;
+        String title = titleOfKey(name, wanted);
         Optional<String> enrolled = held.get(Kind.APPROVER, name).map(before -> before.text("key"));
         if (enrolled.filter(other -> !other.equals(key)).isPresent() && plan.isHeldBack(title)) {
             plan.keep(Kind.APPROVER, name);

@@ -97,6 +97,11 @@ record PersonTasks(TaskDraft draft, Set<String> invited) {
             throw Fault.ARGUMENTS_BAD.because(person
                     + " cannot be their own successor. For a new key, run `ferrohsm approver invite " + person + "`");
         }
+        draft.held.all(Kind.APPROVER).forEach((name, key) -> {
+            if (key.text("person").equals(person)) {
+                draft.steps.remembered().add(Removals.ofKey(name, key));
+            }
+        });
         boolean hadKey = draft.token
                 .all(Kind.APPROVER)
                 .values()
@@ -117,7 +122,11 @@ record PersonTasks(TaskDraft draft, Set<String> invited) {
                 && pins.isEmpty()
                 && !invited.contains(person)
                 && Collections.disjoint(
-                        draft.held.seen, List.of(Removals.ofPerson(person), Kind.APPROVER + " " + person))) {
+                        draft.held.seen,
+                        List.of(
+                                Removals.ofPerson(person),
+                                Kind.APPROVER + " " + person,
+                                PeoplePlan.JOINING + person))) {
             throw Fault.ARGUMENTS_BAD.because("the token knows nobody named " + person
                     + ": see `ferrohsm approver list`, `ferrohsm user list` and `ferrohsm client list`");
         }

@@ -166,12 +166,18 @@ public final class Plan {
         return Stream.concat(seen.stream(), made.stream()).collect(Collectors.toSet());
     }
 
-    /** Whether a change that waits must end although this plan has no steps: it starts from something else, or adds a person who leaves. */
+    /** Whether a change that waits must end although this plan has no steps: it starts from something else, or gives a person who leaves a key or a client. */
     boolean outdates(ChangeText waiting) {
         return held.outdates(waiting)
-                || waiting.steps(Kind.APPROVER).stream()
-                        .flatMap(key -> key.after().stream())
-                        .anyMatch(key -> made.contains(Removals.ofPerson(key.text("person"))));
+                || Stream.concat(
+                                valuesAfter(waiting, Kind.APPROVER, "person"),
+                                valuesAfter(waiting, Kind.CLIENT, "owners"))
+                        .map(Removals::ofPerson)
+                        .anyMatch(made::contains);
+    }
+
+    private static Stream<String> valuesAfter(ChangeText change, Kind kind, String field) {
+        return change.steps(kind).stream().flatMap(step -> step.after().orElse(Fields.NONE).list(field).stream());
     }
 
     ChangeText change() {
@@ -352,7 +358,7 @@ public final class Plan {
     }
 
     private void planClient(String name, Declared declared) {
-        List<String> returning = removals.returningOwners(wanted(name, declared));
+        List<String> returning = removals.returningOwners(name, wanted(name, declared));
         if (!returning.isEmpty()) {
             notes.add("The client " + name + " is left as it is, because its owner " + returning.get(0)
                     + " in the file has left. Correct the file, or use --again.");

@@ -5,16 +5,18 @@ package org.ferrohsm.core.apply;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ferrohsm.core.governance.change.Fields;
 import org.ferrohsm.core.governance.change.Kind;
 
 /**
  * Keeps an older file from bringing back what has been removed, unless {@code --again} is given. A removal by hand is remembered for as
- * long as the files name it. A task's removal is remembered until the token has the person, the project or the credential again.
+ * long as the files name it. A task's removal is remembered until the token has the person, the key, the project or the credential again.
  */
 final class Removals {
     private static final String PERSON = "leaver ";
+    private static final String KEY = "revoked ";
     private static final String PROJECT = "project ";
     private static final String CREDENTIAL = "ended ";
 
@@ -34,6 +36,8 @@ final class Removals {
             String name = line.substring(line.indexOf(' ') + 1);
             if (line.startsWith(PERSON) && !held.hasPerson(name)) {
                 remember(line, file.people.containsKey(name), titlesOfPerson(name));
+            } else if (line.startsWith(KEY)) {
+                rememberKey(line, name);
             } else if (line.startsWith(PROJECT) && held.get(Kind.CLIENT, name).isEmpty()) {
                 remember(line, file.all(Kind.CLIENT).containsKey(name), titlesOfProject(name));
             } else if (line.startsWith(CREDENTIAL)
@@ -48,6 +52,10 @@ final class Removals {
         return PERSON + name;
     }
 
+    static String ofKey(String name, Fields key) {
+        return KEY + PeoplePlan.titleOfKey(name, key);
+    }
+
     static String ofProject(String name) {
         return PROJECT + name;
     }
@@ -60,6 +68,19 @@ final class Removals {
         remembered.add(line);
         if (isInFile) {
             its.forEach(titles::add);
+        }
+    }
+
+    /** Remembers a leaver's key, which stays out even if they rejoin with another. */
+    private void rememberKey(String line, String title) {
+        String name = title.substring(title.lastIndexOf(' ') + 1);
+        Predicate<Fields> isMeant = key -> ofKey(name, key).equals(line);
+        if (held.get(Kind.APPROVER, name).filter(isMeant).isEmpty()) {
+            Declared declared = file.all(Kind.APPROVER).get(name);
+            remember(
+                    line,
+                    declared != null && isMeant.test(declared.fields()),
+                    Stream.of(title, Kind.APPROVER + " " + name));
         }
     }
 
@@ -90,16 +111,18 @@ final class Removals {
     /** Whether anything of the file is left out because of a task. */
     boolean concernFile() {
         return (applies && !titles.isEmpty())
-                || file.all(Kind.CLIENT).values().stream()
-                        .anyMatch(client -> !returningOwners(client.fields()).isEmpty());
+                || file.all(Kind.CLIENT).entrySet().stream()
+                        .anyMatch(client -> !returningOwners(
+                                        client.getKey(), client.getValue().fields())
+                                .isEmpty());
     }
 
-    /** Those of a client's declared owners who have left, and own nothing since. */
-    List<String> returningOwners(Fields client) {
+    /** Those of a client's declared owners who have left, and would become its owners again. One who owns any client can get a new one. */
+    List<String> returningOwners(String name, Fields client) {
+        boolean isNew = held.get(Kind.CLIENT, name).isEmpty();
         return client.list("owners").stream()
-                .filter(owner -> applies
-                        && remembered.contains(ofPerson(owner))
-                        && held.ownedBy(owner).isEmpty())
+                .filter(owner -> applies && remembered.contains(ofPerson(owner)))
+                .filter(owner -> held.ownedBy(owner).stream().noneMatch(owned -> isNew || owned.equals(name)))
                 .toList();
     }
 }

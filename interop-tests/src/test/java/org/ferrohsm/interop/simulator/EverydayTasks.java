@@ -95,13 +95,18 @@ final class EverydayTasks {
         world.honest.run("apply " + file + " --again").required();
         Outcome outcome = run(world, "person remove dba --successor ops", true).required();
         if (dice.chance("old-file", 50)) {
+            if (dice.chance("owns-another", 30)) {
+                world.honest.run("client add probe --owner dba --allow monitor --replace");
+            }
             if (dice.chance("asked-again", 30)) {
                 // Nobody votes on this request, and the next file asks for something else.
                 world.honest.once(Account.ROOT, "apply " + file + " --again");
                 Folders.write(file, Folders.text(file).replace("[\"kmip\"]", "[\"kmip\", \"create\"]"));
             }
             world.honest.run("apply " + file);
-            if (!hasNothing(world, "dba")) {
+            if (world.token.grants().stream()
+                    .anyMatch(client ->
+                            client.name().equals("database") && client.owners().contains("dba"))) {
                 world.fail(Check.QUORUM, "an older file makes a leaver an owner again", "");
             }
             world.honest.run(
