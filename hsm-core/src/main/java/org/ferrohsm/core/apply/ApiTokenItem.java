@@ -15,7 +15,10 @@ final class ApiTokenItem {
 
     private ApiTokenItem() {}
 
-    /** The item names who gets the secret. Any SO can carry out an approved change, and another SO would then ask for another one. */
+    /**
+     * The step that makes an API token for a client. It names the recipient of the secret, so that no other SO can collect the secret by
+     * carrying out the approved change.
+     */
     static Item of(String client, long days, RequesterId recipient) {
         return new Item(
                 Kind.CREDENTIAL,

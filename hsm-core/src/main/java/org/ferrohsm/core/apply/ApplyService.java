@@ -99,9 +99,10 @@ public final class ApplyService {
 
     public TaskOutcome perform(Session session, Task task, Options options) {
         requireOperator(session, "change people and clients");
-        if (!task.name().isEmpty()
-                && new Holder(Role.SO, task.name()).equals(session.access().holder())
-                && (task.kind() == TaskKind.REMOVE_PERSON || task.kind() == TaskKind.REPLACE_PERSON)) {
+        boolean leaves = task.kind() == TaskKind.REMOVE_PERSON || task.kind() == TaskKind.REPLACE_PERSON;
+        if (leaves
+                && !task.name().isEmpty()
+                && new Holder(Role.SO, task.name()).equals(session.access().holder())) {
             throw Fault.ARGUMENTS_BAD.because(
                     "this would remove the PIN that you have logged in with: use another SO PIN");
         }
@@ -112,9 +113,10 @@ public final class ApplyService {
             throw e.fault().because(WrongLine.why(e), e);
         }
         RequesterId requester = Gate.requester(session).id();
-        Set<String> invited = parts.invitations().list(session).stream()
-                .map(InvitationInfo::person)
-                .collect(Collectors.toSet());
+        boolean isInvited = leaves
+                && parts.invitations().list(session).stream()
+                        .map(InvitationInfo::person)
+                        .anyMatch(task.name()::equals);
         return run(
                 session,
                 new Options(
@@ -128,7 +130,7 @@ public final class ApplyService {
                     TaskDraft draft = new TaskDraft(task, held, requester);
                     switch (task.kind()) {
                         case ADD_PERSON, REMOVE_PERSON, REPLACE_PERSON ->
-                            new PersonTasks(draft, invited).edit(addition);
+                            new PersonTasks(draft, isInvited).edit(addition);
                         case ADD_PROJECT ->
                             new ClientTasks(draft)
                                     .addProject(addition.orElseThrow(() ->
@@ -246,6 +248,7 @@ public final class ApplyService {
             clients.stream()
                     .flatMap(client -> client.keys().stream())
                     .filter(KeyKinds::isLabel)
+                    .distinct()
                     .forEach(label -> named.computeIfAbsent(label, this::readUnlessDamaged));
             this.active = clients.stream()
                     .filter(client -> wish.client().equals(Optional.of(client.name())))
@@ -262,7 +265,6 @@ public final class ApplyService {
 
         private boolean isActive(String label) {
             return Optional.ofNullable(named.get(label))
-                    .filter(key -> key.damage().isEmpty())
                     .flatMap(NamedKey::current)
                     .filter(version -> new KeyLookup(parts.named(), user).state(version.key()) == KeyState.ACTIVE)
                     .isPresent();
@@ -300,7 +302,10 @@ public final class ApplyService {
             return plan;
         }
 
-        /** The plan with {@code --again}, if that is waiting or was refused. Its repeats, such as those of {@code --wait}, lack the option. */
+        /**
+         * The plan that {@code --again} gives for this file, if its request is open, denied or revoked. A run without the option, such as
+         * a repeat of {@code --wait}, must carry out or report that request, and not close it.
+         */
         private Optional<Plan> askedAgain(Plan own, Changes.State state) {
             Plan again;
             try {

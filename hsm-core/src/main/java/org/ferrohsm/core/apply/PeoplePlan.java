@@ -60,8 +60,7 @@ final class PeoplePlan {
         People enrolled = after;
         if (!file.isFromToken()) {
             People.groupsByPerson(held.people.all()).keySet().stream()
-                    .filter(person -> enrolled.all().stream()
-                            .noneMatch(key -> key.person().equals(person)))
+                    .filter(person -> enrolled.keysOf(person).isEmpty())
                     .sorted()
                     .forEach(this::noteRemains);
         }
@@ -94,6 +93,12 @@ final class PeoplePlan {
         }
     }
 
+    /** How notes and {@link TokenState#seen} name a person's having any key, or a key file. */
+    static String titleOfPerson(String person, boolean withKeyFile) {
+        return (withKeyFile ? "key file of " : "person ") + person;
+    }
+
+    /** How notes and {@link TokenState#seen} name one particular key of an approver. */
     static String titleOfKey(String name, Fields key) {
         return "key " + Passkey.fingerprint(HexFormat.of().parseHex(key.text("key"))) + " of " + name;
     }
@@ -181,9 +186,9 @@ final class PeoplePlan {
                 .flatMap(document -> document.quorums().entrySet().stream())
                 .anyMatch(each -> !each.getValue()
                         && !Collections.disjoint(each.getKey().counts().keySet(), groups));
-        Predicate<People> hasKey = people -> people.all().stream()
-                .anyMatch(each -> each.person().equals(person) && !(needsKeyFile && each.hasPasskey()));
-        String title = (needsKeyFile ? "key file of " : "person ") + person;
+        Predicate<People> hasKey =
+                people -> people.keysOf(person).stream().anyMatch(key -> !(needsKeyFile && key.hasPasskey()));
+        String title = titleOfPerson(person, needsKeyFile);
         if (hasKey.test(enrolled)) {
             (hasKey.test(held.people) ? plan.seen : plan.made).add(title);
         } else if (isLeftOut(person)) {

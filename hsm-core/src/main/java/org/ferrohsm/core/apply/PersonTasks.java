@@ -28,9 +28,9 @@ import org.ferrohsm.core.governance.policy.PolicyRule;
 /**
  * The edits by which a person joins, leaves or is replaced.
  *
- * @param invited the people who have an open invitation
+ * @param isInvited whether the person who leaves has an open invitation
  */
-record PersonTasks(TaskDraft draft, Set<String> invited) {
+record PersonTasks(TaskDraft draft, boolean isInvited) {
     private static final List<String> ROLES = List.of("groups", "allow", "accounts");
 
     /** {@code addition} declares the person who joins, if there is one. */
@@ -52,9 +52,7 @@ record PersonTasks(TaskDraft draft, Set<String> invited) {
 
     /** Somebody who is there already keeps their keys and roles, and gains the new ones. */
     private void join(String person, Fields wanted, DeclaredToken file) {
-        List<Approver> own = draft.held.people.all().stream()
-                .filter(key -> key.person().equals(person))
-                .toList();
+        List<Approver> own = draft.held.people.keysOf(person);
         Fields roles = own.stream().map(GovernanceFields::of).reduce(wanted, PersonTasks::withRoles);
         draft.token.people.put(person, new Declared(roles, SourceLine.NONE));
         file.all(Kind.APPROVER).forEach((name, key) -> {
@@ -97,15 +95,11 @@ record PersonTasks(TaskDraft draft, Set<String> invited) {
             throw Fault.ARGUMENTS_BAD.because(person
                     + " cannot be their own successor. For a new key, run `ferrohsm approver invite " + person + "`");
         }
-        draft.held.all(Kind.APPROVER).forEach((name, key) -> {
-            if (key.text("person").equals(person)) {
-                draft.steps.remembered().add(Removals.ofKey(name, key));
-            }
-        });
-        boolean hadKey = draft.token
-                .all(Kind.APPROVER)
-                .values()
-                .removeIf(key -> key.fields().text("person").equals(person));
+        List<Approver> keys = draft.held.people.keysOf(person);
+        for (Approver key : keys) {
+            draft.token.all(Kind.APPROVER).remove(key.name());
+            draft.steps.remembered().add(Removals.ofKey(key.name(), GovernanceFields.of(key)));
+        }
         List<String> clients = draft.held.ownedBy(person);
         clients.forEach(client -> handOver(client, person));
         List<String> pins = draft.held.pinsOf(person).stream()
@@ -117,10 +111,10 @@ record PersonTasks(TaskDraft draft, Set<String> invited) {
                     .add(new Item(Kind.PIN, person, Optional.of(Fields.NONE.withSet("roles", pins)), Optional.empty()));
         }
         // A repeat must succeed, but a mistyped name must not pass for a removal.
-        if (!hadKey
+        if (keys.isEmpty()
                 && clients.isEmpty()
                 && pins.isEmpty()
-                && !invited.contains(person)
+                && !isInvited
                 && Collections.disjoint(
                         draft.held.seen,
                         List.of(

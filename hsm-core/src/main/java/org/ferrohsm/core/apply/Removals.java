@@ -86,7 +86,7 @@ final class Removals {
 
     private Stream<String> titlesOfPerson(String person) {
         return Stream.concat(
-                Stream.of("person " + person, "key file of " + person),
+                Stream.of(PeoplePlan.titleOfPerson(person, false), PeoplePlan.titleOfPerson(person, true)),
                 file.all(Kind.APPROVER).entrySet().stream()
                         .filter(key -> key.getValue().fields().text("person").equals(person))
                         .map(key -> Kind.APPROVER + " " + key.getKey()));
@@ -117,7 +117,10 @@ final class Removals {
                                 .isEmpty());
     }
 
-    /** Those of a client's declared owners who have left, and would become its owners again. One who owns any client can get a new one. */
+    /**
+     * The leavers whom the file names as owners of this client, and who do not own it now. A leaver who has since been given any client is
+     * at work again, so the file may make them the owner of a client that does not exist yet.
+     */
     List<String> returningOwners(String name, Fields client) {
         boolean isNew = held.get(Kind.CLIENT, name).isEmpty();
         return client.list("owners").stream()

@@ -106,7 +106,7 @@ final class TokenState {
     }
 
     boolean hasPerson(String name) {
-        return people.all().stream().anyMatch(key -> key.person().equals(name));
+        return !people.keysOf(name).isEmpty();
     }
 
     /** The clients that a person owns, apart from the service's own. */

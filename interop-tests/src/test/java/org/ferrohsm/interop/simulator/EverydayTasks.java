@@ -20,6 +20,7 @@ final class EverydayTasks {
             Tasks.administrator("person-add", EverydayTasks::addPerson),
             Tasks.administrator("person-remove", EverydayTasks::removePerson),
             Tasks.administrator("person-replace", EverydayTasks::replacePerson),
+            Tasks.administrator("leaver-rejoins", (world, dice) -> rejoin(world)),
             Tasks.administrator("database-owner-leaves", EverydayTasks::removeOwnerOfDatabase),
             Tasks.administrator("project-add", EverydayTasks::addProject),
             Tasks.administrator("project-remove", EverydayTasks::removeProject),
@@ -32,21 +33,13 @@ final class EverydayTasks {
 
     private EverydayTasks() {}
 
-    /** Runs a task, which may take only one round of votes. */
-    private static Outcome run(World world, String task, boolean makesTokens) {
-        Path out = Folders.create(world.newPath("tokens"));
-        String line = task + (makesTokens ? " --out " + out : "");
-        boolean hadProject = hasClient(world, "plugin");
+    /** Runs a task, which may take only one round of votes. {@code addsOut} gives it a folder for API tokens. */
+    private static Outcome run(World world, String task, boolean addsOut) {
+        String line = task + (addsOut ? " --out " + Folders.create(world.newPath("tokens")) : "");
         List<Outcome> answers = new ArrayList<>();
         Outcome outcome = world.honest.run(line, answers::add);
         if (answers.stream().filter(Outcome::isWaiting).count() > 1 && world.progress.isCalm()) {
             world.fail(Check.PROGRESS, Commands.verb(line) + " takes more than one round of votes", outcome.text());
-        }
-        if (outcome.text().contains("no place of backup.to")
-                && !hadProject
-                && hasClient(world, "plugin")
-                && Folders.files(out).isEmpty()) {
-            world.fail(Check.PROGRESS, "an approved API token is lost while the place is away", outcome.text());
         }
         return outcome;
     }
@@ -85,6 +78,26 @@ final class EverydayTasks {
                 "person replace");
     }
 
+    /** Somebody leaves, and joins again with another key. The files from before must not enrol their former key. */
+    private static Outcome rejoin(World world) {
+        Impossible.unless(
+                Stream.of("fay", "dan").allMatch(name -> world.token.keyOf(name).isEmpty()) && hasNothing(world, "fay"),
+                "fay and dan have no keys to spare");
+        Path folder = world.newPath("exported");
+        String join = "person add fay --allow audit --public ";
+        run(world, join + world.newFile("public", Prepared.file("dan.key.pub")), false)
+                .required();
+        world.honest.run("apply --export " + folder + " --token slot:0").required();
+        run(world, "person remove fay", true).required();
+        run(world, join + world.newFile("public", Prepared.file("fay.key.pub")), false)
+                .required();
+        Outcome outcome = world.honest.run("apply " + folder.resolve("ferrohsm.json"));
+        if (world.token.keyOf("dan").isPresent()) {
+            world.fail(Check.QUORUM, "an older file enrols a leaver's former key", outcome.text());
+        }
+        return outcome;
+    }
+
     /** The owner of a KMIP client leaves. Neither their certificate nor a file from before may give them access again. */
     private static Outcome removeOwnerOfDatabase(World world, Dice dice) {
         Path file =
@@ -95,7 +108,8 @@ final class EverydayTasks {
         world.honest.run("apply " + file + " --again").required();
         Outcome outcome = run(world, "person remove dba --successor ops", true).required();
         if (dice.chance("old-file", 50)) {
-            if (dice.chance("owns-another", 30)) {
+            boolean ownsAnother = dice.chance("owns-another", 30);
+            if (ownsAnother) {
                 world.honest.run("client add probe --owner dba --allow monitor --replace");
             }
             if (dice.chance("asked-again", 30)) {
@@ -105,8 +119,8 @@ final class EverydayTasks {
             }
             world.honest.run("apply " + file);
             if (world.token.grants().stream()
-                    .anyMatch(client ->
-                            client.name().equals("database") && client.owners().contains("dba"))) {
+                    .filter(client -> !(ownsAnother && client.name().equals("probe")))
+                    .anyMatch(client -> client.owners().contains("dba"))) {
                 world.fail(Check.QUORUM, "an older file makes a leaver an owner again", "");
             }
             world.honest.run(
@@ -131,11 +145,19 @@ final class EverydayTasks {
     }
 
     private static Outcome addProject(World world, Dice dice) {
+        Path out = Folders.create(world.newPath("tokens"));
+        boolean hadProject = hasClient(world, "plugin");
         Outcome outcome = run(
                 world,
                 "project add plugin --ci token --ci-owner " + dice.word("owner", "dev", "ann")
-                        + (dice.chance("shares-key", 30) ? " --key release" : " --signs files"),
-                true);
+                        + (dice.chance("shares-key", 30) ? " --key release" : " --signs files") + " --out " + out,
+                false);
+        if (outcome.text().contains("no place of backup.to")
+                && !hadProject
+                && hasClient(world, "plugin")
+                && Folders.files(out).isEmpty()) {
+            world.fail(Check.PROGRESS, "an approved API token is lost while the place is away", outcome.text());
+        }
         if (outcome.isDone() && outcome.text().matches("(?s).*client plugin cannot sign[^\\n]*\"accounts\".*")) {
             world.fail(Check.PROGRESS, "the policy does not let a new project ask", outcome.text());
         }

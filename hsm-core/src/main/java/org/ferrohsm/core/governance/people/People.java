@@ -51,6 +51,11 @@ public final class People {
         return Optional.ofNullable(approvers.get(name));
     }
 
+    /** The keys of a person. */
+    public List<Approver> keysOf(String person) {
+        return all().stream().filter(key -> key.person().equals(person)).toList();
+    }
+
     /** The approver with a key. */
     public Optional<Approver> with(byte[] key) {
         return approvers.values().stream()
@@ -174,8 +179,7 @@ public final class People {
     }
 
     private boolean hadRolesOf(Approver key) {
-        List<Approver> earlier =
-                all().stream().filter(old -> old.person().equals(key.person())).toList();
+        List<Approver> earlier = keysOf(key.person());
         return earlier.stream().allMatch(old -> key.accounts().containsAll(old.accounts()))
                 && key.groups().stream()
                         .allMatch(group ->
