@@ -4,6 +4,7 @@ package org.ferrohsm.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -147,6 +149,53 @@ class PersonTasksTest extends EverydayFixture {
     }
 
     @Test
+    void a_removal_closes_the_requests_of_other_commands_that_give_the_leaver_something() throws IOException {
+        setUpServer();
+        exits(17, "approver remove cy --person" + SO);
+        exits(17, "client add other --owner gus-2,ops --allow monitor" + SO);
+        List<String> others = column("approval list", "id");
+        exits(0, "user request gus --out @/gus.request");
+        for (String line : List.of(
+                "approver enroll gus --group admins --public @/fay.key.pub",
+                "client add probe --owner ops,gus --allow monitor",
+                "client add ci --replace --owner gus --allow monitor",
+                "user add gus --request @/gus.request",
+                "project add plugin --ci token --ci-owner gus --out @/")) {
+            exits(17, line + SO);
+
+            assertHas(exits(0, "person remove gus" + SO).out(), "has been closed, because gus");
+            assertEquals(others, column("approval list", "id"), line);
+        }
+    }
+
+    @Test
+    void an_approved_request_gives_a_leaver_no_client() throws IOException {
+        setUpServer();
+        String add = "client add probe --owner dev --allow monitor" + SO;
+        exits(17, add);
+        BOB.votes(operator, Verdict.APPROVE);
+        CY.votes(operator, Verdict.APPROVE);
+
+        assertHas(task("person remove dev --successor ops --out @/"), "has been closed, because dev");
+
+        exits(17, add);
+        exits(0, "audit verify");
+    }
+
+    @Test
+    void somebody_who_has_rejoined_gets_any_client_from_a_file_but_their_former_ones() throws IOException {
+        setUpServer();
+        task("person remove dev --successor ops --out @/");
+        task("person add dev --like bob --public @/fay.key.pub");
+        assertExportChangesNothing();
+        assertHas(applies(0, "").get("notes").toString(), "its owner dev in the file has left");
+
+        edit("ferrohsm.json", "\"ci\":", "\"other\":");
+
+        assertHas(applies(17, "").get("difference").toString(), "+ client other: owners dev");
+    }
+
+    @Test
     void a_leaver_returns_only_with_the_votes_on_a_change_that_was_asked_for_again() throws IOException {
         setUpServer();
         task("person remove ann");
@@ -196,18 +245,51 @@ class PersonTasksTest extends EverydayFixture {
     }
 
     @Test
-    void a_wait_for_a_change_that_was_asked_for_again_fails_if_its_request_is_closed() throws IOException {
+    void a_wait_fails_if_a_removal_closes_its_request() throws IOException {
+        setUpServer();
+        edit("ferrohsm.json", "\"dev\"", "\"dev\", \"gus\"");
+
+        assertEquals(8, waitsDuring("", () -> exits(0, "person remove gus" + SO)));
+    }
+
+    @Test
+    void a_wait_asks_again_for_a_leaver_when_a_new_policy_has_ended_its_request() throws IOException {
         setUpServer();
         task("person remove ann");
-        AtomicBoolean isClosed = new AtomicBoolean();
+        edit("ferrohsm.json", "\"policy\": \"policy.json\",", "");
+        edit("policy.json", "\"version\": 1", "\"version\": 2");
+        AtomicInteger requests = new AtomicInteger();
 
         Operator.Outcome outcome = Voter.watching(operator, APPLY + " --again --wait", remark -> {
-            if (!column("approval list", "id").isEmpty() && !isClosed.getAndSet(true)) {
-                exits(0, "person remove ann" + SO);
+            if (remark.contains("Waiting for") && requests.incrementAndGet() == 1) {
+                task("policy apply @/policy.json");
+            } else if (remark.contains("Waiting for")) {
+                BOB.votes(operator, Verdict.APPROVE);
+                CY.votes(operator, Verdict.APPROVE);
             }
         });
 
-        assertEquals(8, outcome.code(), outcome.out());
+        assertHas(outcome.out(), "+ approver ann");
+        assertTrue(column("approver list", "person").contains("ann"));
+    }
+
+    /** The exit code of an {@code apply} that waits, while something else happens to its request. */
+    private int waitsDuring(String options, Runnable event) {
+        AtomicBoolean hasHappened = new AtomicBoolean();
+        return Voter.watching(operator, APPLY + options + " --wait", remark -> {
+                    if (remark.contains("Waiting for") && !hasHappened.getAndSet(true)) {
+                        event.run();
+                    }
+                })
+                .code();
+    }
+
+    @Test
+    void a_wait_for_a_change_that_was_asked_for_again_fails_if_its_request_is_closed() throws IOException {
+        setUpServer();
+        task("person remove ann");
+
+        assertEquals(8, waitsDuring(" --again", () -> exits(0, "person remove ann" + SO)));
     }
 
     @Test

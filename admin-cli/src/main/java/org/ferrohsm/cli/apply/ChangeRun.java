@@ -23,6 +23,7 @@ import org.ferrohsm.core.admin.ChangeOperations.Status;
 import org.ferrohsm.core.admin.ProtectionOperations.Report;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.approval.RequestState;
 
 /** Takes one token's change from its invitations to the service's files, for a file and for a task. The session is the SO's. */
 record ChangeRun(Invocation invocation, Hsm hsm, Session session, long slot, ApplyReport report) {
@@ -73,12 +74,16 @@ record ChangeRun(Invocation invocation, Hsm hsm, Session session, long slot, App
                         .toList();
     }
 
-    /** Repeats the call until the request has ended. The repeats do not ask anew, because that would pass over a denial. */
+    /** Repeats the call until the request has ended. The repeats lack {@code --again}, because that would pass over a denial. */
     private Outcome await(Outcome pending, BiFunction<Mode, Boolean, Outcome> call, boolean again) {
         AtomicReference<Outcome> last = new AtomicReference<>(pending);
         try {
             return invocation.approvals().repeat(() -> {
                 Outcome outcome = call.apply(Mode.APPLY, false);
+                if (again && outcome.status() == Status.UNCHANGED) {
+                    // A new policy has ended the request, so what it would bring back is left out again.
+                    outcome = call.apply(Mode.APPLY, true);
+                }
                 last.set(outcome);
                 if (outcome.status() == Status.PENDING) {
                     throw Fault.FUNCTION_REJECTED.awaiting(
@@ -94,8 +99,8 @@ record ChangeRun(Invocation invocation, Hsm hsm, Session session, long slot, App
         } catch (CliException ended) {
             // Another node may have made the change.
             Outcome now = call.apply(Mode.CHECK, false);
-            if (again && now.status() == Status.UNCHANGED) {
-                // What was asked for again may only have been left out.
+            if (now.status() == Status.UNCHANGED && !wasUsed(Objects.requireNonNull(last.get()))) {
+                // What was asked for may only be left out now.
                 now = call.apply(Mode.CHECK, true);
             }
             if (now.status() == Status.UNCHANGED || now.status() == Status.DENIED) {
@@ -103,5 +108,12 @@ record ChangeRun(Invocation invocation, Hsm hsm, Session session, long slot, App
             }
             throw ended;
         }
+    }
+
+    private boolean wasUsed(Outcome pending) {
+        return pending.request()
+                .flatMap(hsm.requests(hsm.token(slot))::find)
+                .filter(record -> record.state() == RequestState.CONSUMED)
+                .isPresent();
     }
 }

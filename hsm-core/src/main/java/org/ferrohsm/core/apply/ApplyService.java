@@ -93,7 +93,7 @@ public final class ApplyService {
     public Outcome apply(Session session, Declaration declaration, Options options) {
         requireOperator(session, "apply a file");
         DeclaredToken file = declared(session, declaration);
-        return run(session, options, new Wish(Optional.of(file), Optional.empty(), held -> file))
+        return run(session, options, new Wish(Optional.of(file), Optional.empty(), Optional.empty(), held -> file))
                 .outcome();
     }
 
@@ -113,10 +113,10 @@ public final class ApplyService {
             throw e.fault().because(WrongLine.why(e), e);
         }
         RequesterId requester = Gate.requester(session).id();
-        boolean isInvited = leaves
-                && parts.invitations().list(session).stream()
-                        .map(InvitationInfo::person)
-                        .anyMatch(task.name()::equals);
+        Optional<String> name = Optional.of(task.name());
+        Optional<String> leaver = name.filter(any -> leaves);
+        Optional<String> client = name.filter(any -> !leaves && task.kind() != TaskKind.ADD_PERSON);
+        boolean isExpected = leaves && isExpected(session, task.name());
         return run(
                 session,
                 new Options(
@@ -126,11 +126,11 @@ public final class ApplyService {
                         Optional.empty(),
                         options.defaultAccount(),
                         options.keys()),
-                new Wish(addition, Optional.of(task.name()), held -> {
+                new Wish(addition, client, leaver, held -> {
                     TaskDraft draft = new TaskDraft(task, held, requester);
                     switch (task.kind()) {
                         case ADD_PERSON, REMOVE_PERSON, REPLACE_PERSON ->
-                            new PersonTasks(draft, isInvited).edit(addition);
+                            new PersonTasks(draft, isExpected).edit(addition);
                         case ADD_PROJECT ->
                             new ClientTasks(draft)
                                     .addProject(addition.orElseThrow(() ->
@@ -140,6 +140,15 @@ public final class ApplyService {
                     }
                     return draft.token;
                 }));
+    }
+
+    /** Whether an invitation or an open request is about to give this person something. */
+    private boolean isExpected(Session session, String person) {
+        return parts.invitations().list(session).stream()
+                        .map(InvitationInfo::person)
+                        .anyMatch(person::equals)
+                || !changes.read(session.access().keys(), state -> state.requestsFor(person))
+                        .isEmpty();
     }
 
     public Contents contents(Session session) {
@@ -159,10 +168,14 @@ public final class ApplyService {
      *
      * @param file names keys that must be read, besides those of the token's clients
      * @param client the client whose keys' states must be read
+     * @param leaver the person who leaves, whose open requests end
      * @param token gives the token that is wanted, from what it has
      */
     private record Wish(
-            Optional<DeclaredToken> file, Optional<String> client, Function<TokenState, DeclaredToken> token) {}
+            Optional<DeclaredToken> file,
+            Optional<String> client,
+            Optional<String> leaver,
+            Function<TokenState, DeclaredToken> token) {}
 
     private TaskOutcome run(Session session, Options options, Wish wish) {
         Stream.concat(options.account().stream(), Stream.of(options.defaultAccount()))
@@ -379,12 +392,22 @@ public final class ApplyService {
             return now;
         }
 
+        private void closeRequestsOfLeaver(Plan plan, Changes.Writer writer) {
+            wish.leaver()
+                    .ifPresent(leaver -> writer.closeRequestsFor(leaver)
+                            .forEach(id -> plan.notes.add("Request " + id + " has been closed, because " + leaver
+                                    + " would have had a key, a client or a PIN after it.")));
+        }
+
         private Outcome commit(Plan earlier, List<String> grants, Optional<Steps> steps) {
             return changes.write(keys, requester, writer -> {
                 Plan plan = requireSame(earlier, writer);
                 if (steps.isEmpty()) {
                     writer.remember(plan.isComplete ? plan.seenAfterwards() : plan.seen);
-                    writer.supersede(plan::outdates);
+                    if (plan.isComplete) {
+                        closeRequestsOfLeaver(plan, writer);
+                    }
+                    writer.supersede(plan.held::outdates);
                     return plan.outcome(plan.isComplete ? Status.UNCHANGED : Status.INCOMPLETE, Optional.empty());
                 }
                 Optional<RequestRecord> last = writer.state().request(plan.change());
@@ -396,7 +419,11 @@ public final class ApplyService {
                                 .noneMatch(own -> own.request().id().equals(id)))
                         .forEach(id -> plan.notes.add("Request " + id
                                 + " for another change has been closed, because a token has only one open change."));
-                Optional<UUID> waiting = writer.submit(plan.change(), grants, plan.remarks(), steps.get());
+                Optional<UUID> waiting = writer.submit(
+                        plan.change(),
+                        grants,
+                        plan.remarks(),
+                        steps.get().andThen(same -> closeRequestsOfLeaver(plan, same)));
                 if (waiting.isPresent()) {
                     last.filter(lost -> lost.state() == RequestState.APPROVED)
                             .ifPresent(

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.ChangeOperations.InvitedKey;
@@ -28,6 +29,8 @@ import org.ferrohsm.core.governance.policy.Quorum;
 final class PeoplePlan {
     /** Marks in {@link TokenState#seen} somebody who is to join, so that `person remove` knows them. */
     static final String JOINING = "joining ";
+
+    private static final Pattern KEY_TITLE = Pattern.compile("key (?:[0-9a-f]{4} ){6}of \\S+");
 
     private final Plan plan;
     private final DeclaredToken file;
@@ -101,6 +104,10 @@ final class PeoplePlan {
     /** How notes and {@link TokenState#seen} name one particular key of an approver. */
     static String titleOfKey(String name, Fields key) {
         return "key " + Passkey.fingerprint(HexFormat.of().parseHex(key.text("key"))) + " of " + name;
+    }
+
+    static boolean isTitleOfKey(String line) {
+        return KEY_TITLE.matcher(line).matches();
     }
 
     /** A key that somebody has replaced by hand may have been stolen, so it is held back like one that was removed. */

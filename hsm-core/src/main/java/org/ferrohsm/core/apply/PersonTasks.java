@@ -28,9 +28,9 @@ import org.ferrohsm.core.governance.policy.PolicyRule;
 /**
  * The edits by which a person joins, leaves or is replaced.
  *
- * @param isInvited whether the person who leaves has an open invitation
+ * @param isExpected whether an invitation or an open request names the person who leaves
  */
-record PersonTasks(TaskDraft draft, boolean isInvited) {
+record PersonTasks(TaskDraft draft, boolean isExpected) {
     private static final List<String> ROLES = List.of("groups", "allow", "accounts");
 
     /** {@code addition} declares the person who joins, if there is one. */
@@ -100,6 +100,7 @@ record PersonTasks(TaskDraft draft, boolean isInvited) {
             draft.token.all(Kind.APPROVER).remove(key.name());
             draft.steps.remembered().add(Removals.ofKey(key.name(), GovernanceFields.of(key)));
         }
+        draft.steps.remembered().addAll(Removals.ofKeysRemovedByHand(draft.held));
         List<String> clients = draft.held.ownedBy(person);
         clients.forEach(client -> handOver(client, person));
         List<String> pins = draft.held.pinsOf(person).stream()
@@ -114,7 +115,7 @@ record PersonTasks(TaskDraft draft, boolean isInvited) {
         if (keys.isEmpty()
                 && clients.isEmpty()
                 && pins.isEmpty()
-                && !isInvited
+                && !isExpected
                 && Collections.disjoint(
                         draft.held.seen,
                         List.of(
@@ -132,6 +133,7 @@ record PersonTasks(TaskDraft draft, boolean isInvited) {
         Fields client = TaskDraft.declared(draft.held.get(Kind.CLIENT, name).orElseThrow());
         Set<String> owners = new TreeSet<>(client.list("owners"));
         owners.remove(person);
+        draft.steps.remembered().add(Removals.ofOwner(person, name));
         draft.task.successor().ifPresent(owners::add);
         if (owners.isEmpty()) {
             throw Fault.ARGUMENTS_BAD.because(person + " is the only owner of the client " + name

@@ -166,20 +166,6 @@ public final class Plan {
         return Stream.concat(seen.stream(), made.stream()).collect(Collectors.toSet());
     }
 
-    /** Whether a change that waits must end although this plan has no steps: it starts from something else, or gives a person who leaves a key or a client. */
-    boolean outdates(ChangeText waiting) {
-        return held.outdates(waiting)
-                || Stream.concat(
-                                valuesAfter(waiting, Kind.APPROVER, "person"),
-                                valuesAfter(waiting, Kind.CLIENT, "owners"))
-                        .map(Removals::ofPerson)
-                        .anyMatch(made::contains);
-    }
-
-    private static Stream<String> valuesAfter(ChangeText change, Kind kind, String field) {
-        return change.steps(kind).stream().flatMap(step -> step.after().orElse(Fields.NONE).list(field).stream());
-    }
-
     ChangeText change() {
         return change;
     }

@@ -12,11 +12,13 @@ import org.ferrohsm.core.governance.change.Kind;
 
 /**
  * Keeps an older file from bringing back what has been removed, unless {@code --again} is given. A removal by hand is remembered for as
- * long as the files name it. A task's removal is remembered until the token has the person, the key, the project or the credential again.
+ * long as the files name it. A task's removal is remembered until the token has the person, the key, the owner, the project or the
+ * credential again.
  */
 final class Removals {
     private static final String PERSON = "leaver ";
     private static final String KEY = "revoked ";
+    private static final String OWNER = "former owner ";
     private static final String PROJECT = "project ";
     private static final String CREDENTIAL = "ended ";
 
@@ -32,12 +34,17 @@ final class Removals {
         this.file = file;
         this.held = held;
         this.applies = !again && !file.isFromToken();
+        Set<String> owners = new HashSet<>();
+        held.all(Kind.CLIENT)
+                .forEach((name, client) -> client.list("owners").forEach(owner -> owners.add(ofOwner(owner, name))));
         for (String line : held.seen) {
             String name = line.substring(line.indexOf(' ') + 1);
             if (line.startsWith(PERSON) && !held.hasPerson(name)) {
                 remember(line, file.people.containsKey(name), titlesOfPerson(name));
             } else if (line.startsWith(KEY)) {
                 rememberKey(line, name);
+            } else if (line.startsWith(OWNER) && !owners.contains(line)) {
+                remembered.add(line);
             } else if (line.startsWith(PROJECT) && held.get(Kind.CLIENT, name).isEmpty()) {
                 remember(line, file.all(Kind.CLIENT).containsKey(name), titlesOfProject(name));
             } else if (line.startsWith(CREDENTIAL)
@@ -54,6 +61,20 @@ final class Removals {
 
     static String ofKey(String name, Fields key) {
         return KEY + PeoplePlan.titleOfKey(name, key);
+    }
+
+    /**
+     * The lines for approvers' keys that were removed by hand, as a stolen key is before its person leaves. The token no longer knows whose
+     * they were, so a leaver's removal remembers them all.
+     */
+    static List<String> ofKeysRemovedByHand(TokenState held) {
+        Set<String> titles = new HashSet<>(held.seen);
+        held.all(Kind.APPROVER).forEach((name, key) -> titles.remove(PeoplePlan.titleOfKey(name, key)));
+        return titles.stream().filter(PeoplePlan::isTitleOfKey).map(KEY::concat).toList();
+    }
+
+    static String ofOwner(String person, String client) {
+        return OWNER + person + " of " + client;
     }
 
     static String ofProject(String name) {
@@ -118,14 +139,16 @@ final class Removals {
     }
 
     /**
-     * The leavers whom the file names as owners of this client, and who do not own it now. A leaver who has since been given any client is
-     * at work again, so the file may make them the owner of a client that does not exist yet.
+     * The owners that the file names for this client, and that stay out: those from whom a task has taken it, and leavers who have been
+     * given neither a key nor a client since.
      */
     List<String> returningOwners(String name, Fields client) {
-        boolean isNew = held.get(Kind.CLIENT, name).isEmpty();
         return client.list("owners").stream()
-                .filter(owner -> applies && remembered.contains(ofPerson(owner)))
-                .filter(owner -> held.ownedBy(owner).stream().noneMatch(owned -> isNew || owned.equals(name)))
+                .filter(owner -> applies && (remembered.contains(ofOwner(owner, name)) || isAway(owner)))
                 .toList();
+    }
+
+    private boolean isAway(String person) {
+        return remembered.contains(ofPerson(person)) && held.ownedBy(person).isEmpty();
     }
 }

@@ -129,6 +129,14 @@ public final class Changes {
                     .toList();
         }
 
+        /** The open requests that give a person an approver's key, a client or a PIN. */
+        public List<RequestRecord> requestsFor(String person) {
+            return governance.requestStore().all(rows.tx(), rows.state()).stream()
+                    .filter(open -> Beneficiaries.of(rows.tx(), rows.state(), open.request())
+                            .contains(person))
+                    .toList();
+        }
+
         /** The newest request for exactly this change, unless it has run out of time. */
         public Optional<RequestRecord> request(ChangeText change) {
             return ChangeRows.lastRequest(rows.tx(), rows.state(), change)
@@ -185,16 +193,28 @@ public final class Changes {
             }
         }
 
+        /**
+         * Ends the open requests that would give something to a person who leaves, and returns their ids. Call it among the steps of
+         * {@link #submit}, or before {@link #supersede}, which save its records.
+         */
+        public List<UUID> closeRequestsFor(String leaver) {
+            List<RequestRecord> open = state.requestsFor(leaver);
+            open.forEach(each -> governance
+                    .requestStore()
+                    .end(tx, governanceState, each, RequestState.Event.SUPERSESSION, leaver + " has left", events));
+            return open.stream().map(each -> each.request().id()).toList();
+        }
+
         /** Ends the open requests for changes that no longer start from what the token has. */
         public void supersede(Predicate<ChangeText> isOutdated) {
-            List<AuditEvent.Builder> ended = supersede(
+            events.addAll(supersede(
                     request -> ChangeRows.text(tx, governanceState, request.id())
                             .map(ChangeText::decode)
                             .filter(isOutdated)
                             .isPresent(),
-                    "the token has changed since it was requested");
-            if (!ended.isEmpty()) {
-                governance.ledger().save(tx, governanceState, ended);
+                    "the token has changed since it was requested"));
+            if (!events.isEmpty()) {
+                governance.ledger().save(tx, governanceState, events);
             }
         }
 

@@ -20,7 +20,7 @@ final class EverydayTasks {
             Tasks.administrator("person-add", EverydayTasks::addPerson),
             Tasks.administrator("person-remove", EverydayTasks::removePerson),
             Tasks.administrator("person-replace", EverydayTasks::replacePerson),
-            Tasks.administrator("leaver-rejoins", (world, dice) -> rejoin(world)),
+            Tasks.administrator("leaver-rejoins", EverydayTasks::rejoin),
             Tasks.administrator("database-owner-leaves", EverydayTasks::removeOwnerOfDatabase),
             Tasks.administrator("project-add", EverydayTasks::addProject),
             Tasks.administrator("project-remove", EverydayTasks::removeProject),
@@ -78,24 +78,51 @@ final class EverydayTasks {
                 "person replace");
     }
 
-    /** Somebody leaves, and joins again with another key. The files from before must not enrol their former key. */
-    private static Outcome rejoin(World world) {
+    /** Somebody leaves, and joins again with another key. Neither an open request nor the files from before may give back what they had. */
+    private static Outcome rejoin(World world, Dice dice) {
         Impossible.unless(
                 Stream.of("fay", "dan").allMatch(name -> world.token.keyOf(name).isEmpty()) && hasNothing(world, "fay"),
                 "fay and dan have no keys to spare");
-        Path folder = world.newPath("exported");
         String join = "person add fay --allow audit --public ";
         run(world, join + world.newFile("public", Prepared.file("dan.key.pub")), false)
                 .required();
-        world.honest.run("apply --export " + folder + " --token slot:0").required();
-        run(world, "person remove fay", true).required();
+        if (dice.chance("owner", 50)) {
+            world.honest
+                    .run("client add gauge --owner fay --allow monitor"
+                            + (hasClient(world, "gauge") ? " --replace" : ""))
+                    .required();
+        }
+        Path older = exported(world);
+        if (dice.chance("key-first", 40)) {
+            world.honest.run("approver remove fay --person").required();
+        }
+        if (dice.chance("open-request", 40)) {
+            world.honest.once(Account.ROOT, "client add late --owner fay --allow monitor");
+        }
+        run(world, "person remove fay --successor ops", true).required();
+        if (world.honest.run("approval list --json").text().contains("client late; owners: fay")) {
+            world.fail(Check.QUORUM, "a request that makes a leaver an owner stays open", "");
+        }
         run(world, join + world.newFile("public", Prepared.file("fay.key.pub")), false)
                 .required();
-        Outcome outcome = world.honest.run("apply " + folder.resolve("ferrohsm.json"));
+        world.honest.run("apply " + exported(world));
+        Outcome outcome = world.honest.run("apply " + older);
         if (world.token.keyOf("dan").isPresent()) {
             world.fail(Check.QUORUM, "an older file enrols a leaver's former key", outcome.text());
         }
+        if (world.token.grants().stream()
+                .anyMatch(client ->
+                        client.name().equals("gauge") && client.owners().contains("fay"))) {
+            world.fail(
+                    Check.QUORUM, "an older file gives a client back to somebody who has joined again", outcome.text());
+        }
         return outcome;
+    }
+
+    private static Path exported(World world) {
+        Path folder = world.newPath("exported");
+        world.honest.run("apply --export " + folder + " --token slot:0").required();
+        return folder.resolve("ferrohsm.json");
     }
 
     /** The owner of a KMIP client leaves. Neither their certificate nor a file from before may give them access again. */
