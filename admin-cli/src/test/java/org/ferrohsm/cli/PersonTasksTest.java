@@ -258,6 +258,7 @@ class PersonTasksTest extends EverydayFixture {
         task("person remove ann");
         edit("ferrohsm.json", "\"policy\": \"policy.json\",", "");
         edit("policy.json", "\"version\": 1", "\"version\": 2");
+        edit("ferrohsm.json", "\"dev\"", "\"ops\"");
         AtomicInteger requests = new AtomicInteger();
 
         Operator.Outcome outcome = Voter.watching(operator, APPLY + " --again --wait", remark -> {

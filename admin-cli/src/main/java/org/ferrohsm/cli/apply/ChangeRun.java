@@ -74,16 +74,15 @@ record ChangeRun(Invocation invocation, Hsm hsm, Session session, long slot, App
                         .toList();
     }
 
-    /** Repeats the call until the request has ended. The repeats lack {@code --again}, because that would pass over a denial. */
+    /**
+     * Repeats the call until the request has ended. A repeat has {@code --again} only after a new policy has ended the request, because it
+     * would otherwise pass over a denial.
+     */
     private Outcome await(Outcome pending, BiFunction<Mode, Boolean, Outcome> call, boolean again) {
         AtomicReference<Outcome> last = new AtomicReference<>(pending);
         try {
             return invocation.approvals().repeat(() -> {
-                Outcome outcome = call.apply(Mode.APPLY, false);
-                if (again && outcome.status() == Status.UNCHANGED) {
-                    // A new policy has ended the request, so what it would bring back is left out again.
-                    outcome = call.apply(Mode.APPLY, true);
-                }
+                Outcome outcome = call.apply(Mode.APPLY, again && requestIs(last, RequestState.SUPERSEDED));
                 last.set(outcome);
                 if (outcome.status() == Status.PENDING) {
                     throw Fault.FUNCTION_REJECTED.awaiting(
@@ -99,7 +98,7 @@ record ChangeRun(Invocation invocation, Hsm hsm, Session session, long slot, App
         } catch (CliException ended) {
             // Another node may have made the change.
             Outcome now = call.apply(Mode.CHECK, false);
-            if (now.status() == Status.UNCHANGED && !wasUsed(Objects.requireNonNull(last.get()))) {
+            if (now.status() == Status.UNCHANGED && !requestIs(last, RequestState.CONSUMED)) {
                 // What was asked for may only be left out now.
                 now = call.apply(Mode.CHECK, true);
             }
@@ -110,10 +109,11 @@ record ChangeRun(Invocation invocation, Hsm hsm, Session session, long slot, App
         }
     }
 
-    private boolean wasUsed(Outcome pending) {
-        return pending.request()
+    private boolean requestIs(AtomicReference<Outcome> last, RequestState state) {
+        return Objects.requireNonNull(last.get())
+                .request()
                 .flatMap(hsm.requests(hsm.token(slot))::find)
-                .filter(record -> record.state() == RequestState.CONSUMED)
+                .filter(record -> record.state() == state)
                 .isPresent();
     }
 }
