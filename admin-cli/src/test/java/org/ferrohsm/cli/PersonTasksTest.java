@@ -163,7 +163,7 @@ class PersonTasksTest extends EverydayFixture {
                 "project add plugin --ci token --ci-owner gus --out @/")) {
             exits(17, line + SO);
 
-            assertHas(exits(0, "person remove gus" + SO).out(), "has been closed, because gus");
+            assertHas(exits(0, "person remove gus" + SO).out(), "a client or a PIN of gus.");
             assertEquals(others, column("approval list", "id"), line);
         }
     }
@@ -176,7 +176,7 @@ class PersonTasksTest extends EverydayFixture {
         BOB.votes(operator, Verdict.APPROVE);
         CY.votes(operator, Verdict.APPROVE);
 
-        assertHas(task("person remove dev --successor ops --out @/"), "has been closed, because dev");
+        assertHas(task("person remove dev --successor ops --out @/"), "a client or a PIN of dev.");
 
         exits(17, add);
         exits(0, "audit verify");
@@ -250,6 +250,61 @@ class PersonTasksTest extends EverydayFixture {
         edit("ferrohsm.json", "\"dev\"", "\"dev\", \"gus\"");
 
         assertEquals(8, waitsDuring("", () -> exits(0, "person remove gus" + SO)));
+    }
+
+    @Test
+    void a_wait_fails_if_what_it_changes_is_removed_before_the_approval() throws IOException {
+        setUpServer();
+        edit("ferrohsm.json", "\"dev\"", "\"dev\", \"gus\"");
+
+        assertEquals(8, waitsDuring("", () -> {
+            exits(0, "client remove ci" + SO);
+            BOB.votes(operator, Verdict.APPROVE);
+            CY.votes(operator, Verdict.APPROVE);
+        }));
+    }
+
+    @Test
+    void a_wait_succeeds_if_another_command_makes_its_change_while_a_leaver_stays_out() throws IOException {
+        setUpServer();
+        task("person remove ann");
+        edit("ferrohsm.json", "\"ci\":", "\"probe\": {\"owners\": [\"ops\"], \"allow\": [\"monitor\"]}, \"ci\":");
+
+        assertEquals(0, waitsDuring("", () -> {
+            task("client add probe --owner ops --allow monitor");
+            applies(0, "");
+        }));
+    }
+
+    @Test
+    void a_waiting_command_does_not_ask_again_for_a_leaver_whose_removal_changes_the_policy() throws IOException {
+        writeSetup("--signs files,git --ci token --ci-owner dev");
+        edit("policy.json", "\"group:release\"", "\"ann\", \"group:release\"");
+        setUp();
+        AtomicInteger requests = new AtomicInteger();
+
+        Operator.Outcome outcome =
+                Voter.watching(operator, "client add probe --owner ann --allow monitor --wait=5s" + SO, remark -> {
+                    if (remark.contains("Waiting for") && requests.incrementAndGet() == 1) {
+                        assertHas(task("person remove ann"), "~ policy", "a client or a PIN of ann.");
+                    }
+                });
+
+        assertHas(outcome.err(), "ann has left");
+        assertEquals(List.of(), column("approval list", "id"));
+    }
+
+    @Test
+    void an_approval_of_new_roles_does_not_enrol_a_leaver_again() throws IOException {
+        setUpServer();
+        String enrol = "approver enroll ann --group admins --public @/ann.key.pub" + SO;
+        exits(17, enrol);
+        BOB.votes(operator, Verdict.APPROVE);
+        CY.votes(operator, Verdict.APPROVE);
+
+        task("person remove ann");
+
+        exits(17, enrol);
     }
 
     @Test

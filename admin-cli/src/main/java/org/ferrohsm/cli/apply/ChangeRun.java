@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.ServiceAccount;
@@ -24,6 +25,8 @@ import org.ferrohsm.core.admin.ProtectionOperations.Report;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.approval.RequestState;
+import org.ferrohsm.core.governance.change.ChangeText;
+import org.ferrohsm.core.governance.change.Item;
 
 /** Takes one token's change from its invitations to the service's files, for a file and for a task. The session is the SO's. */
 record ChangeRun(Invocation invocation, Hsm hsm, Session session, long slot, ApplyReport report) {
@@ -80,11 +83,13 @@ record ChangeRun(Invocation invocation, Hsm hsm, Session session, long slot, App
      */
     private Outcome await(Outcome pending, BiFunction<Mode, Boolean, Outcome> call, boolean again) {
         AtomicReference<Outcome> last = new AtomicReference<>(pending);
+        Supplier<Outcome> awaited = () -> Objects.requireNonNull(last.get());
+        Outcome end;
         try {
-            return invocation.approvals().repeat(() -> {
-                Outcome outcome = call.apply(Mode.APPLY, again && requestIs(last, RequestState.SUPERSEDED));
-                last.set(outcome);
+            end = invocation.approvals().repeat(() -> {
+                Outcome outcome = call.apply(Mode.APPLY, again && requestIs(awaited.get(), RequestState.SUPERSEDED));
                 if (outcome.status() == Status.PENDING) {
+                    last.set(outcome);
                     throw Fault.FUNCTION_REJECTED.awaiting(
                             outcome.request().orElseThrow(), "the change needs approval");
                 }
@@ -94,24 +99,47 @@ record ChangeRun(Invocation invocation, Hsm hsm, Session session, long slot, App
             if (e.request() == null) {
                 throw e;
             }
-            return Objects.requireNonNull(last.get());
+            return awaited.get();
         } catch (CliException ended) {
             // Another node may have made the change.
             Outcome now = call.apply(Mode.CHECK, false);
-            if (now.status() == Status.UNCHANGED && !requestIs(last, RequestState.CONSUMED)) {
-                // What was asked for may only be left out now.
-                now = call.apply(Mode.CHECK, true);
-            }
-            if (now.status() == Status.UNCHANGED || now.status() == Status.DENIED) {
+            if (now.status() == Status.DENIED
+                    || (now.status() == Status.UNCHANGED
+                            && leftOut(awaited.get(), call).isEmpty())) {
                 return now;
             }
             throw ended;
         }
+        List<String> removed = end.status() == Status.UNCHANGED ? leftOut(awaited.get(), call) : List.of();
+        if (!removed.isEmpty()) {
+            throw new CliException(
+                    Fault.FUNCTION_REJECTED,
+                    "the change was not made, because somebody has removed or revoked the " + removed.get(0)
+                            + " while the command waited: delete it from the file, or use --again to bring it back");
+        }
+        return end;
     }
 
-    private boolean requestIs(AtomicReference<Outcome> last, RequestState state) {
-        return Objects.requireNonNull(last.get())
-                .request()
+    /** The steps of an awaited change that were never made, when nothing is left to change. Only {@code --again} still asks for them. */
+    private List<String> leftOut(Outcome awaited, BiFunction<Mode, Boolean, Outcome> call) {
+        if (requestIs(awaited, RequestState.CONSUMED)) {
+            return List.of();
+        }
+        return steps(call.apply(Mode.CHECK, true)).stream()
+                .filter(steps(awaited)::contains)
+                .toList();
+    }
+
+    private static List<String> steps(Outcome outcome) {
+        return outcome.text().map(ChangeText::decode).stream()
+                .flatMap(change -> change.items().stream())
+                .filter(Item::isStep)
+                .map(Item::title)
+                .toList();
+    }
+
+    private boolean requestIs(Outcome pending, RequestState state) {
+        return pending.request()
                 .flatMap(hsm.requests(hsm.token(slot))::find)
                 .filter(record -> record.state() == state)
                 .isPresent();

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -282,7 +283,9 @@ public final class ApprovalWait {
                 .policy(requests.session())
                 .filter(policy -> !Arrays.equals(policy.digest(), request.policyHash()))
                 .isPresent();
-        if (state != RequestState.SUPERSEDED || !newPolicy) {
+        if (state != RequestState.SUPERSEDED
+                || !newPolicy
+                || !ClosingReason.isNewPolicy(Objects.toString(record.reason(), ""))) {
             throw ended(
                     request.id(),
                     state.name().toLowerCase(Locale.ROOT),

@@ -395,8 +395,9 @@ public final class ApplyService {
         private void closeRequestsOfLeaver(Plan plan, Changes.Writer writer) {
             wish.leaver()
                     .ifPresent(leaver -> writer.closeRequestsFor(leaver)
-                            .forEach(id -> plan.notes.add("Request " + id + " has been closed, because " + leaver
-                                    + " would have had a key, a client or a PIN after it.")));
+                            .forEach(id -> plan.notes.add("Request " + id
+                                    + " has been closed, because it includes a key, a client or a PIN of " + leaver
+                                    + ".")));
         }
 
         private Outcome commit(Plan earlier, List<String> grants, Optional<Steps> steps) {
@@ -420,10 +421,7 @@ public final class ApplyService {
                         .forEach(id -> plan.notes.add("Request " + id
                                 + " for another change has been closed, because a token has only one open change."));
                 Optional<UUID> waiting = writer.submit(
-                        plan.change(),
-                        grants,
-                        plan.remarks(),
-                        steps.get().andThen(same -> closeRequestsOfLeaver(plan, same)));
+                        plan.change(), grants, plan.remarks(), () -> closeRequestsOfLeaver(plan, writer), steps.get());
                 if (waiting.isPresent()) {
                     last.filter(lost -> lost.state() == RequestState.APPROVED)
                             .ifPresent(

@@ -13,7 +13,6 @@ import org.ferrohsm.core.governance.change.Fields;
 import org.ferrohsm.core.governance.change.Kind;
 import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.core.governance.people.Approver;
-import org.ferrohsm.core.governance.people.People;
 import org.ferrohsm.store.api.StoreReader;
 
 /**
@@ -33,7 +32,7 @@ final class Beneficiaries {
                         .flatMap(change -> Stream.concat(
                                 valuesAfter(change, Kind.APPROVER, "person"),
                                 valuesAfter(change, Kind.CLIENT, "owners")));
-            case PEOPLE -> Stream.concat(withNewKeys(tx, state, request), described(request, OWNERS));
+            case PEOPLE -> Stream.concat(approvers(tx, state, request), described(request, OWNERS));
             case PIN -> described(request, HOLDER);
             default -> Stream.empty();
         };
@@ -44,11 +43,10 @@ final class Beneficiaries {
         return change.steps(kind).stream().flatMap(step -> step.after().orElse(Fields.NONE).list(field).stream());
     }
 
-    private static Stream<String> withNewKeys(StoreReader tx, GovernanceState state, Request request) {
-        People present = Governance.people(tx, state);
+    /** Everybody who is an approver after the request. Its approval fits any enrolment that leads to the same approvers. */
+    private static Stream<String> approvers(StoreReader tx, GovernanceState state, Request request) {
         return RequestNotes.peopleAfter(tx, state, request).stream()
                 .flatMap(after -> after.all().stream())
-                .filter(key -> present.keysOf(key.person()).stream().noneMatch(own -> own.hasKey(key.key())))
                 .map(Approver::person);
     }
 

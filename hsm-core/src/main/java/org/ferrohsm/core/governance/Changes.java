@@ -194,8 +194,8 @@ public final class Changes {
         }
 
         /**
-         * Ends the open requests that would give something to a person who leaves, and returns their ids. Call it among the steps of
-         * {@link #submit}, or before {@link #supersede}, which save its records.
+         * Ends the open requests that would give something to a person who leaves, and returns their ids. Call it first in the change
+         * of {@link #submit}, or before {@link #supersede}, which save its records.
          */
         public List<UUID> closeRequestsFor(String leaver) {
             List<RequestRecord> open = state.requestsFor(leaver);
@@ -235,11 +235,12 @@ public final class Changes {
          *
          * @param granted what {@link #rehearse} has returned. Under version 2 of the policy, all of it must fit into the request
          * @param remarks which keys clients gain or lose, and which work without approval. They need not fit, because a policy cannot be applied in parts
+         * @param first runs when the change is made, before a new policy ends all open requests
          * @param steps makes those that are not about the policy or the approvers
          * @return the request that it waits for; empty if it has been made
          */
         public Optional<UUID> submit(
-                ChangeText change, List<String> granted, List<String> remarks, Consumer<Writer> steps) {
+                ChangeText change, List<String> granted, List<String> remarks, Runnable first, Consumer<Writer> steps) {
             byte[] digest = change.digest();
             List<AuditEvent.Builder> ended = supersede(
                     request -> !Arrays.equals(request.subject().data(), digest), "another change has taken its place");
@@ -266,7 +267,7 @@ public final class Changes {
                             .map(text ->
                                     new ActivePolicy(PolicyReader.read(text), text, Digests.ofPolicy(text), after)));
             if (deciding.isEmpty()) {
-                ended.addAll(make(change, governedAction, open, steps));
+                ended.addAll(make(change, governedAction, open, first, steps));
                 governance.ledger().save(tx, governanceState, ended);
                 return Optional.empty();
             }
@@ -284,7 +285,7 @@ public final class Changes {
                     deciding.get(),
                     governedAction,
                     digest,
-                    same -> make(change, governedAction, open, steps),
+                    same -> make(change, governedAction, open, first, steps),
                     ended);
             refusal.ifPresent(waiting -> ChangeRows.keep(tx, governanceState, waiting, change));
             return refusal.map(waiting -> Objects.requireNonNull(waiting.request()));
@@ -321,7 +322,9 @@ public final class Changes {
                 ChangeText change,
                 GovernedAction governedAction,
                 Optional<RequestRecord> approval,
+                Runnable first,
                 Consumer<Writer> steps) {
+            first.run();
             change.newPolicy()
                     .ifPresent(
                             text -> events.addAll(administration.putPolicy(tx, governanceState, governedAction, text)));
