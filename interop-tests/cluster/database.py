@@ -26,7 +26,9 @@ class Database(contextlib.ExitStack):
         self.synchronous = synchronous
         self.folder = Path(self.enter_context(tempfile.TemporaryDirectory(dir="/tmp")))
         self.password = secrets.token_hex(16)
-        self.ports = [free_port(), free_port()]
+        # The ports also name the folders, and Linux can give the same free port twice.
+        first = free_port()
+        self.ports = [first, *until(lambda: {free_port()} - {first})]
         self.primary, self.standby = self.ports
         for port in self.ports:
             self.callback(self.stop, port)
