@@ -19,6 +19,7 @@ final class UnsavedStop {
             "leave",
             "purge",
             "remove",
+            "replace",
             "retire",
             "revoke",
             "set-pin",
