@@ -40,11 +40,15 @@ abstract class EverydayFixture extends ApplyFixture {
         setUp();
     }
 
+    final void bobAndCyApprove() {
+        BOB.votes(operator, Verdict.APPROVE);
+        CY.votes(operator, Verdict.APPROVE);
+    }
+
     /** Runs a command, has Bob and Cy approve its one request, and runs it again. Returns what that prints. */
     final String task(String line) {
         exits(17, line + SO);
-        BOB.votes(operator, Verdict.APPROVE);
-        CY.votes(operator, Verdict.APPROVE);
+        bobAndCyApprove();
         return exits(0, line + SO).out();
     }
 

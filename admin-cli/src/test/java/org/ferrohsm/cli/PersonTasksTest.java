@@ -173,8 +173,7 @@ class PersonTasksTest extends EverydayFixture {
         setUpServer();
         String add = "client add probe --owner dev --allow monitor" + SO;
         exits(17, add);
-        BOB.votes(operator, Verdict.APPROVE);
-        CY.votes(operator, Verdict.APPROVE);
+        bobAndCyApprove();
 
         assertHas(task("person remove dev --successor ops --out @/"), "a client or a PIN of dev.");
 
@@ -206,8 +205,7 @@ class PersonTasksTest extends EverydayFixture {
         assertFalse(applies(17, "").get("difference").toString().contains("approver ann"));
 
         applies(17, " --again");
-        BOB.votes(operator, Verdict.APPROVE);
-        CY.votes(operator, Verdict.APPROVE);
+        bobAndCyApprove();
 
         assertHas(applies(0, "").get("difference").toString(), "+ approver ann");
     }
@@ -259,8 +257,7 @@ class PersonTasksTest extends EverydayFixture {
 
         assertEquals(8, waitsDuring("", () -> {
             exits(0, "client remove ci" + SO);
-            BOB.votes(operator, Verdict.APPROVE);
-            CY.votes(operator, Verdict.APPROVE);
+            bobAndCyApprove();
         }));
     }
 
@@ -299,8 +296,7 @@ class PersonTasksTest extends EverydayFixture {
         setUpServer();
         String enrol = "approver enroll ann --group admins --public @/ann.key.pub" + SO;
         exits(17, enrol);
-        BOB.votes(operator, Verdict.APPROVE);
-        CY.votes(operator, Verdict.APPROVE);
+        bobAndCyApprove();
 
         task("person remove ann");
 
@@ -320,8 +316,7 @@ class PersonTasksTest extends EverydayFixture {
             if (remark.contains("Waiting for") && requests.incrementAndGet() == 1) {
                 task("policy apply @/policy.json");
             } else if (remark.contains("Waiting for")) {
-                BOB.votes(operator, Verdict.APPROVE);
-                CY.votes(operator, Verdict.APPROVE);
+                bobAndCyApprove();
             }
         });
 

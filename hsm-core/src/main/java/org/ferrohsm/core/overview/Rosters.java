@@ -46,8 +46,7 @@ public final class Rosters {
     }
 
     private Person person(String name) {
-        List<Approver> keys =
-                people.all().stream().filter(each -> each.person().equals(name)).toList();
+        List<Approver> keys = people.keysOf(name);
         return new Person(
                 name,
                 keys.stream().map(Rosters::key).toList(),
