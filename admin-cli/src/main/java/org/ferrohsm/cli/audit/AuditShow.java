@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Spliterators;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -83,29 +84,40 @@ public final class AuditShow extends Verb {
                     ExitCode.USAGE, "--json prints records: for events in JSON, use --format jsonl alone");
         }
         filter.findToken(invocation);
+        Optional<SignedFile> signed = Optional.ofNullable(events.signed).map(SignedFile::read);
         Format chosen = format != null ? format : events.isGiven() && !json ? Format.sentences : Format.records;
         if (chosen == Format.records && !events.isGiven()) {
             showRecords();
         } else if (files.isEmpty()) {
             try (OpenLog audit = OpenLog.of(invocation)) {
-                showEvents(audit.events(), chosen);
+                showEvents(audit.events(), chosen, signed);
             }
         } else {
-            AuditService.searchExport(files, log -> showEvents(log::search, chosen));
+            AuditService.searchExport(files, log -> showEvents(log::search, chosen, signed));
         }
         return ExitCode.OK;
     }
 
-    private void showEvents(OpenLog.Events log, Format chosen) {
+    private void showEvents(OpenLog.Events log, Format chosen, Optional<SignedFile> signed) {
         EventReport report = new EventReport(
                 invocation,
                 log,
                 events.filter(filter),
+                event -> signed.map(file -> file.isSignedIn(event)).orElse(true),
                 entry -> entry.seq() >= from && filter.acceptsInEvent(entry.record()));
         if (chosen == Format.records) {
             print(report.records(from));
         } else {
             report.print(EventFormat.valueOf(chosen.name().toUpperCase(Locale.ROOT)), from, tail);
+        }
+        if (report.hasMatch() || tail == 0) {
+            return;
+        }
+        if (signed.isPresent()) {
+            throw signed.get().notFound();
+        }
+        if (chosen != Format.records) {
+            invocation.remark("No event matches.");
         }
     }
 

@@ -2,11 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.audit;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.admin.AuditEvents.EventFilter;
@@ -15,7 +17,7 @@ import org.ferrohsm.core.admin.AuditEvents.Topic;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that say which events. They are those of the service's Audit page. */
+/** The options that say which events. All but {@code --signed} are those of the service's Audit page. */
 final class EventOptions {
     @Option(
             names = "--key",
@@ -47,8 +49,16 @@ final class EventOptions {
     @Nullable
     UUID request;
 
+    @Option(
+            names = "--signed",
+            paramLabel = "FILE",
+            description =
+                    "only the signatures of this file, whatever its name was; the exit code is 3 if there is none")
+    @Nullable
+    Path signed;
+
     boolean isGiven() {
-        return Stream.of(key, person, outcome, kind, request).anyMatch(Objects::nonNull);
+        return Stream.of(key, person, outcome, kind, request, signed).anyMatch(Objects::nonNull);
     }
 
     /** With the token and the period of {@code records}. */
@@ -63,7 +73,7 @@ final class EventOptions {
                 Optional.ofNullable(request),
                 Optional.ofNullable(outcome),
                 Optional.ofNullable(kind),
-                List.of(),
+                signed == null ? List.of() : List.of(AuditAction.SIGN.name()),
                 records.since == null ? 0 : Math.max(0, records.since.toEpochMilli()),
                 records.until == null ? Long.MAX_VALUE : Math.max(0, records.until.toEpochMilli()));
     }

@@ -9,7 +9,6 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ferrohsm.cli.command.Invocation;
@@ -28,14 +27,27 @@ final class EventReport {
     private final Invocation invocation;
     private final OpenLog.Events log;
     private final EventFilter filter;
+    private final Predicate<Event> chosen;
     private final Predicate<AuditService.Entry> wanted;
+    private boolean hasMatch;
 
-    /** Of the events that match {@code filter}, it shows those that have a {@code wanted} record. */
-    EventReport(Invocation invocation, OpenLog.Events log, EventFilter filter, Predicate<AuditService.Entry> wanted) {
+    /** Of the events that match {@code filter}, it shows those that are {@code chosen} and have a {@code wanted} record. */
+    EventReport(
+            Invocation invocation,
+            OpenLog.Events log,
+            EventFilter filter,
+            Predicate<Event> chosen,
+            Predicate<AuditService.Entry> wanted) {
         this.invocation = invocation;
         this.log = log;
         this.filter = filter;
+        this.chosen = chosen;
         this.wanted = wanted;
+    }
+
+    /** Whether an event has matched so far. A damaged record is always shown, and does not count. */
+    boolean hasMatch() {
+        return hasMatch;
     }
 
     /** {@code tail} is negative for all. */
@@ -45,14 +57,9 @@ final class EventReport {
                 log.search(filter, tail < 0 ? from : Long.MAX_VALUE, tail < 0 ? PAGE : Math.max(1, tail), tail >= 0);
         format.header().ifPresent(invocation.out()::println);
         first.gap().ifPresent(gap -> invocation.out().println(format.line(gap, zone)));
-        AtomicBoolean any = new AtomicBoolean();
-        events(first, tail).takeWhile(event -> !invocation.out().checkError()).forEach(event -> {
-            any.set(true);
-            invocation.out().println(format.line(event, zone));
-        });
-        if (!any.get() && tail != 0) {
-            invocation.remark("No event matches.");
-        }
+        events(first, tail)
+                .takeWhile(event -> !invocation.out().checkError())
+                .forEach(event -> invocation.out().println(format.line(event, zone)));
     }
 
     /** The wanted records of the events, each once. */
@@ -63,9 +70,18 @@ final class EventReport {
         Set<Long> shared = new HashSet<>();
         return pages(first, false)
                 .flatMap(page -> page.events().stream()
+                        .filter(this::take)
                         .flatMap(event -> entries(event).filter(entry -> !mayRepeat(event) || shared.add(entry.seq())))
                         .filter(wanted))
                 .iterator();
+    }
+
+    /** Whether to show an event. */
+    private boolean take(Event event) {
+        boolean isDamaged = event.action().equals(Event.UNREADABLE);
+        boolean isShown = (isDamaged || chosen.test(event)) && entries(event).anyMatch(wanted);
+        hasMatch |= isShown && !isDamaged;
+        return isShown;
     }
 
     private static boolean mayRepeat(Event event) {
@@ -77,9 +93,8 @@ final class EventReport {
     }
 
     private Stream<Event> events(EventPage first, int tail) {
-        Stream<Event> matching = pages(first, tail >= 0)
-                .flatMap(page -> page.events().stream())
-                .filter(event -> entries(event).anyMatch(wanted));
+        Stream<Event> matching =
+                pages(first, tail >= 0).flatMap(page -> page.events().stream()).filter(this::take);
         if (tail < 0) {
             return matching;
         }

@@ -11,12 +11,14 @@ import java.util.regex.Pattern;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.admin.AuditEvents.Outcome;
 import org.ferrohsm.core.admin.AuditEvents.Phrase;
+import org.ferrohsm.core.admin.SignedData;
 
 /** Puts an event into words, for the command, the page and webhooks alike. */
 final class Sentence {
     private static final Pattern OPTIONAL = Pattern.compile("\\[([^]]*)]");
     private static final Pattern FIELD = Pattern.compile("\\{([a-z-]+)}");
     private static final Pattern THOUSANDS = Pattern.compile("(?<=[0-9])(?=([0-9]{3})+$)");
+    private static final Pattern HEX = Pattern.compile("[0-9a-f]+");
     private static final int SHORT_ID = 8;
 
     private final EventRecords event;
@@ -68,6 +70,29 @@ final class Sentence {
         approvers();
         quote(": ", main.text("policy"));
         quote(main.succeeded() ? ", saying " : ": ", main.text("reason"));
+        if (main.event().is(AuditAction.SIGN)) {
+            signedData();
+        }
+    }
+
+    /** A single signature has no file's name, but the command sends that as the purpose of the request. */
+    private void signedData() {
+        SignedData signed = SignedData.of(main.action(), main::text, event.text(SignedData.CHECKSUM));
+        event.find(AuditAction.APPROVAL_REQUEST)
+                .filter(opening -> signed.file().isEmpty())
+                // An activation has no checksum, and its purpose is that of its first call.
+                .filter(opening -> opening.text(SignedData.CHECKSUM).equals(event.text(SignedData.CHECKSUM)))
+                .ifPresent(opening -> quote("; the request said ", opening.text("purpose")));
+        signed.shown().ifPresent(checksum -> {
+            words(
+                    checksum.kind().equals(SignedData.CLAIMED)
+                            ? "; the requester claims that the unsigned file has the SHA-256 "
+                            : "; " + checksum.kind().replace("sha", "SHA-") + " ");
+            phrases.add(
+                    HEX.matcher(checksum.value()).matches()
+                            ? Phrase.words(checksum.value())
+                            : Phrase.quoted(checksum.value()));
+        });
     }
 
     private void count() {

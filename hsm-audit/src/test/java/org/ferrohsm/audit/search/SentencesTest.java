@@ -26,6 +26,7 @@ import org.ferrohsm.core.admin.AuditEvents.Gap;
 import org.ferrohsm.core.admin.AuditEvents.Outcome;
 import org.ferrohsm.core.admin.AuditEvents.Topic;
 import org.ferrohsm.core.admin.EventFormat;
+import org.ferrohsm.core.admin.SignedData;
 import org.ferrohsm.core.fault.Fault;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -263,6 +264,57 @@ class SentencesTest {
                 3,
                 events(RELEASE.withTopic(Topic.MAIN).withActions(List.of("SIGN")))
                         .size());
+    }
+
+    @Test
+    void a_signature_has_the_name_and_checksum_of_its_file_and_a_claim_is_told_as_one() {
+        log.generate(1, "release");
+        log.add(
+                by("ci", AuditAction.SIGN, 1).detail("file", "a.tar").detail("sha384", "aa"),
+                by("ci", AuditAction.SIGN, 1).detail("checksum", "bb"),
+                by("ci", AuditAction.SIGN, 1)
+                        .detail("file", "a.exe")
+                        .detail("sha256", "cc")
+                        .detail("claimed-sha256", "dd"),
+                by("ci", AuditAction.SIGN, 1)
+                        .detail("file", "a\"\u001b.exe")
+                        .detail("claimed-sha256", "ee, approved by ann"));
+
+        String claim = " with release; the requester claims that the unsigned file has the SHA-256 ";
+        List<String> uses = sentences(RELEASE.withTopic(Topic.USES));
+        assertEquals(
+                List.of(
+                        "ci signed a.tar with release; SHA-384 aa",
+                        "ci signed with release; checksum bb",
+                        "ci signed a.exe" + claim + "dd"),
+                uses.subList(0, 3));
+        assertTrue(
+                uses.get(3).matches("ci signed \"a'[^\"\\p{Cc}]+\"" + claim + "\"ee, approved by ann\""), uses.get(3));
+        assertEquals(
+                List.of(new SignedData.Checksum("claimed-sha256", "dd"), new SignedData.Checksum("sha256", "cc")),
+                SignedData.of(events(RELEASE.withTopic(Topic.USES)).get(2)).checksums());
+    }
+
+    @Test
+    void the_purpose_of_a_request_is_told_with_its_signature_but_not_with_those_of_an_activation() {
+        log.generate(1, "release");
+        log.add(WrittenLog.about(1, by("client:ci", AuditAction.APPROVAL_REQUEST, 1))
+                .detail("purpose", "a.tar")
+                .detail("checksum", "aa"));
+        log.vote(1, 1, "ann", AuditAction.APPROVAL_APPROVE, "approved");
+        log.use(1, 1);
+        log.add(WrittenLog.about(2, by("client:ci", AuditAction.APPROVAL_REQUEST, 1))
+                .detail("purpose", "first.tar"));
+        log.vote(2, 1, "bob", AuditAction.APPROVAL_APPROVE, "approved");
+        log.add(
+                WrittenLog.about(2, by("client:ci", AuditAction.SIGN, 1)).detail("checksum", "bb"),
+                WrittenLog.about(2, by("client:ci", AuditAction.APPROVAL_USE, 1)));
+
+        assertEquals(
+                List.of(
+                        "ci signed with release, approved by ann; the request said \"a.tar\"; checksum aa",
+                        "ci signed with release, approved by bob; checksum bb"),
+                sentences(RELEASE.withTopic(Topic.USES)));
     }
 
     @Test

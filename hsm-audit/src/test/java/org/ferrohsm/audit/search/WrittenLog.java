@@ -129,7 +129,7 @@ final class WrittenLog implements AutoCloseable {
         return new UUID(4, request);
     }
 
-    private static AuditEvent.Builder about(int request, AuditEvent.Builder event) {
+    static AuditEvent.Builder about(int request, AuditEvent.Builder event) {
         return event.approvalHash(hash(request)).detail("request", id(request).toString());
     }
 

@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.admin.DataChecksum;
+import org.ferrohsm.core.admin.SignedData;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -59,6 +60,9 @@ public final class GovernedUse implements Lease {
 
     /** Null unless a private key signs. */
     private @Nullable InputChecksum checksum;
+
+    /** What the record of a single signature says of its data. */
+    private Map<String, String> signedDetails = Map.of();
 
     private boolean isDescribed;
     private boolean isDeferred;
@@ -248,7 +252,7 @@ public final class GovernedUse implements Lease {
         decide(new Execution.Spend(), tx -> {
             List<AuditEvent.Builder> events = new ArrayList<>();
             Batch batch = action.batch();
-            for (Map<String, String> details : batch == null ? List.of(Map.<String, String>of()) : batch.details()) {
+            for (Map<String, String> details : batch == null ? List.of(signedDetails) : batch.details()) {
                 AuditEvent.Builder event = action.event(action.action());
                 details.forEach(event::detail);
                 if (action.times() > 1) {
@@ -307,7 +311,10 @@ public final class GovernedUse implements Lease {
         isCertificate = certificate.isPresent();
         // An equal checksum would suggest that it is an ordinary signature of the approver's file.
         if (checksum != null && !isCertificate && effect.isEmpty()) {
-            checksum.end().map(DataChecksum::remark).ifPresent(this::noting);
+            checksum.end().ifPresent(value -> {
+                noting(DataChecksum.remark(value));
+                signedDetails = Map.of(SignedData.CHECKSUM, value);
+            });
         }
     }
 

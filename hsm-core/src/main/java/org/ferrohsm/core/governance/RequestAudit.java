@@ -6,7 +6,9 @@ import java.util.Locale;
 import java.util.Objects;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.core.admin.DataChecksum;
 import org.ferrohsm.core.admin.JobOrigin;
+import org.ferrohsm.core.admin.SignedData;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.RequestRecord;
@@ -35,6 +37,7 @@ final class RequestAudit {
         if (request.purpose() != null) {
             event.detail("purpose", request.purpose());
         }
+        DataChecksum.in(request.description()).ifPresent(checksum -> event.detail(SignedData.CHECKSUM, checksum));
         RequestWording.origin(request).ifPresent(job -> {
             event.detail("origin", job.full()).detail("job", job.summary());
             job.get(JobOrigin.Part.URL).ifPresent(url -> event.detail("url", url));

@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import org.ferrohsm.core.admin.AuditEvents.Event;
 import org.ferrohsm.core.admin.AuditEvents.Gap;
 import org.ferrohsm.core.admin.AuditEvents.Phrase;
+import org.ferrohsm.core.admin.SignedData.Checksum;
 import org.ferrohsm.core.text.Printable;
 
 /** How events are written, one to a line. These are reports: only an export of the records can be verified. */
@@ -56,7 +57,19 @@ public enum EventFormat {
     };
 
     private static final List<String> COLUMNS = List.of(
-            "time", "sentence", "outcome", "action", "actor", "key", "approvers", "request", "times", "records");
+            "time",
+            "sentence",
+            "outcome",
+            "action",
+            "actor",
+            "key",
+            "approvers",
+            "request",
+            "times",
+            "records",
+            "file",
+            "checksum",
+            "hash");
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("d MMMM uuuu HH:mm zzz", Locale.ENGLISH);
 
     /** Where a formula could begin. Many spreadsheets split at semicolons, and then ignore our quotes. */
@@ -68,6 +81,7 @@ public enum EventFormat {
     }
 
     public String line(Event event, ZoneId zone) {
+        SignedData signed = SignedData.of(event);
         return line(List.of(
                 isUnreadable(event) ? "" : exactTime(event.time(), zone),
                 event.text(),
@@ -78,13 +92,31 @@ public enum EventFormat {
                 event.approvers(),
                 event.request().map(UUID::toString).orElse(""),
                 event.times(),
-                event.records().stream().map(record -> record.info().seq()).toList()));
+                event.records().stream().map(record -> record.info().seq()).toList(),
+                signed.file(),
+                signed.shown().map(Checksum::value).orElse(""),
+                signed.shown()
+                        .map(Checksum::kind)
+                        .filter(kind -> !kind.equals(SignedData.CHECKSUM))
+                        .orElse("")));
     }
 
     /** A line of its own, so that a report does not pass for the whole history. */
     public String line(Gap gap, ZoneId zone) {
         return line(List.of(
-                exactTime(gap.until(), zone), describe(gap, zone), "", "GAP", "", "", List.of(), "", 0L, List.of()));
+                exactTime(gap.until(), zone),
+                describe(gap, zone),
+                "",
+                "GAP",
+                "",
+                "",
+                List.of(),
+                "",
+                0L,
+                List.of(),
+                "",
+                "",
+                ""));
     }
 
     String line(List<Object> values) {

@@ -21,15 +21,21 @@ final class ShortSentence {
             "(?<=revoke the credential) [0-9a-f]{12}",
             ",? valid for [0-9]+ days(?: through \\S+)?"));
 
+    /** A checksum, with the part of it that a list shows. */
+    private static final Pattern CHECKSUM = Pattern.compile("^([0-9a-f]{12})[0-9a-f]{52,}$");
+
     private ShortSentence() {}
 
     static List<Phrase> of(Event event) {
         Optional<String> change = event.detail("change");
         return event.sentence().stream()
-                .map(phrase -> phrase.kind() != Phrase.Kind.QUOTED
-                        ? phrase
-                        : Phrase.quoted(
-                                change.equals(Optional.of(phrase.text())) ? gist(phrase.text()) : cut(phrase.text())))
+                .map(phrase -> switch (phrase.kind()) {
+                    case WORDS -> Phrase.words(CHECKSUM.matcher(phrase.text()).replaceFirst("$1…"));
+                    case NAME -> phrase;
+                    case QUOTED ->
+                        Phrase.quoted(
+                                change.equals(Optional.of(phrase.text())) ? gist(phrase.text()) : cut(phrase.text()));
+                })
                 .toList();
     }
 

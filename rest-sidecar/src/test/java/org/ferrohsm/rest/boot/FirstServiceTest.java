@@ -60,7 +60,9 @@ class FirstServiceTest {
             Event use = runtime.events()
                     .newest(EventFilter.ALL.withKey("release").withTopic(Topic.REQUESTS), 1)
                     .get(0);
-            assertTrue(use.text().matches("\\S+ signed with release, approved by \\S+ and \\S+"), use.text());
+            assertTrue(
+                    use.text().matches("\\S+ signed with release, approved by \\S+ and \\S+; checksum [0-9a-f]{64}"),
+                    use.text());
             byte[] publicKey =
                     hsm.service().key(token, "release").versions().get(0).publicKey();
             assertTrue(WebSignature.ES256.verifies(

@@ -174,10 +174,12 @@ class WebhooksTest {
         assertEquals("v1," + Web.base64(mac.doFinal(first.body)), first.headers.getFirst("webhook-signature"));
         assertEquals(List.of(), send());
 
+        var events = all.get("audit/events?key=release&person=olga&outcome=done&kind=requests");
         assertEquals(
-                "all signed with release, approved by ann and bob",
-                all.get("audit/events?key=release&person=olga&outcome=done&kind=requests")
-                        .text("items/0/sentence"));
+                "all signed with release, approved by ann and bob; the request said \"1.4.2\"; checksum "
+                        + "c1108290b77800ebdc7e5d52a27d8a83f235c47c741816150bf9e0dd61177d37",
+                events.text("items/0/sentence"));
+        assertTrue(events.body().contains("\"c1108290b778…\""), events.body());
     }
 
     /** The findings of credentials that are sent after some time. */
