@@ -161,7 +161,7 @@ def deny_after_a_key_file_vote():
     machine.sh(ann.locator("pre").last.inner_text().replace("YOUR.key", "officer.key --passphrase env:PASSPHRASE --yes"))
     ann.get_by_label("Upload vote.txt").set_input_files(machine.home / "vote.txt")
     see(ann, "officer approved")
-    see(ann, "The vote does not say that anything was compared")
+    see(ann, "I did not compare the data.")
 
     old = ann.context.new_page()
     old.add_init_script("delete window.PublicKeyCredential")

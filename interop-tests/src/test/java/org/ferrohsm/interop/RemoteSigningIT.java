@@ -134,8 +134,8 @@ class RemoteSigningIT {
                 })
                 .succeeded()
                 .says(service.url() + "/#/requests/")
-                .says("Approved by ann.")
-                .says("Approved by bob.");
+                .says("Approved by ann, saying \"I did not compare the data.\"")
+                .says("Approved by bob, saying \"I compared the data: it matches.\"");
         verify("-sha256", "release.pem");
         assertTrue(github.issued() > before + 1, "the JWT was not renewed");
         assertFalse(Files.exists(home.file("runner/.local")));

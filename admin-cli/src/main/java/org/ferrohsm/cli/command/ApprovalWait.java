@@ -4,14 +4,16 @@ package org.ferrohsm.cli.command;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -19,6 +21,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.PlainText;
+import org.ferrohsm.core.admin.RequestLink;
 import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.fault.Fault;
@@ -108,52 +111,83 @@ public final class ApprovalWait {
         }
     }
 
-    /** The same for calls that are of use only together. It opens all requests first, so that approvers find them together. */
+    /** The same for calls that are of use only together. It opens all requests first, so that approvers get one link to them. */
     public <T> List<T> repeatAll(List<Supplier<T>> calls) {
         if (calls.size() == 1) {
             return List.of(repeat(calls.get(0)));
         }
-        List<Supplier<T>> results = new ArrayList<>();
-        List<UUID> requests = new ArrayList<>();
-        opening = true;
-        try {
-            for (Supplier<T> call : calls) {
-                results.add(open(call, requests));
-            }
-        } finally {
-            opening = false;
-        }
-        if (!requests.isEmpty() && !isWanted()) {
-            throw Fault.FUNCTION_REJECTED.awaiting(
-                    requests.get(0),
-                    requests.stream().map(id -> "request " + id).collect(Collectors.joining(" and "))
-                            + " must be approved: add --wait, or repeat the command once all are approved");
-        }
-        if (!requests.isEmpty()) {
-            try (Hsm hsm = connect()) {
-                requests.forEach(
-                        id -> announce(holding(hsm, id).find(id).orElseThrow().request()));
+        SortedMap<Integer, T> results = new TreeMap<>();
+        while (results.size() < calls.size()) {
+            SortedMap<Integer, UUID> waiting = open(calls, results);
+            announceAll(List.copyOf(waiting.values()));
+            for (Map.Entry<Integer, UUID> request : waiting.entrySet()) {
+                // Made again after a denial or an expiry, the call would ask again. A new policy ends all requests.
+                if (await(request.getValue(), Optional.empty()).isEmpty()) {
+                    break;
+                }
+                results.put(request.getKey(), repeat(calls.get(request.getKey())));
             }
         }
-        return results.stream().map(Supplier::get).toList();
+        return List.copyOf(results.values());
     }
 
-    private <T> Supplier<T> open(Supplier<T> call, List<UUID> requests) {
-        try {
-            T result = call.get();
-            return () -> result;
-        } catch (HsmException e) {
-            UUID id = e.request();
-            if (id == null) {
-                throw e;
+    /** Makes the calls that have no result yet. Returns the requests of those that must wait, by the call's index. */
+    private <T> SortedMap<Integer, UUID> open(List<Supplier<T>> calls, Map<Integer, T> results) {
+        SortedMap<Integer, UUID> waiting = new TreeMap<>();
+        for (int i = 0; i < calls.size(); i++) {
+            opening = true;
+            try {
+                if (!results.containsKey(i)) {
+                    results.put(i, calls.get(i).get());
+                }
+            } catch (HsmException e) {
+                UUID id = e.request();
+                if (id == null) {
+                    throw e;
+                }
+                waiting.put(i, id);
+            } finally {
+                opening = false;
             }
-            requests.add(id);
-            // Made again after a denial or an expiry, the call would ask again.
-            return () -> {
-                await(id, Optional.empty());
-                return repeat(call);
-            };
         }
+        return waiting;
+    }
+
+    /** Prints one link for several requests or, without {@code --wait}, ends the command. */
+    private void announceAll(List<UUID> ids) {
+        if (!ids.isEmpty() && !isWanted()) {
+            throw Fault.FUNCTION_REJECTED.awaiting(
+                    ids.get(0),
+                    ids.stream().map(id -> "request " + id).collect(Collectors.joining(" and "))
+                            + " must be approved: add --wait, or repeat the command once all are approved"
+                            + (ids.size() > 1 ? "\n" + waysToVote(ids) : ""));
+        }
+        if (ids.size() > 1) {
+            try (Hsm hsm = connect()) {
+                List<String> quorums = ids.stream()
+                        .map(id -> holding(hsm, id).find(id).orElseThrow().request())
+                        .map(request -> RequestWording.quorum(request.quorum()))
+                        .toList();
+                announced.addAll(ids);
+                invocation.remark(waitingFor(quorums) + "\n" + waysToVote(ids));
+            }
+        }
+    }
+
+    /** The words before a link, from the quorum of each of its requests. */
+    public static String waitingFor(List<String> quorums) {
+        return "Waiting for " + quorums.stream().distinct().collect(Collectors.joining(", and for ")) + " to approve"
+                + (quorums.size() == 1 ? "" : " " + quorums.size() + " requests") + ":";
+    }
+
+    /** The link to these requests or, without a service, the command that approves them. */
+    private String waysToVote(List<UUID> ids) {
+        String url = invocation.config().value(ConfigKey.SERVE_URL).replaceFirst("/+$", "");
+        return url.isEmpty()
+                ? RequestLink.lists(ids).stream()
+                        .map(list -> "ferrohsm approval approve " + list + " --key FILE")
+                        .collect(Collectors.joining("\n"))
+                : String.join("\n", RequestLink.to(url, ids));
     }
 
     private Hsm connect() {
@@ -257,12 +291,8 @@ public final class ApprovalWait {
         if (!announced.add(request.id())) {
             return;
         }
-        String url = invocation.config().value(ConfigKey.SERVE_URL).replaceFirst("/+$", "");
-        invocation.remark("Waiting for " + RequestWording.quorum(request.quorum()) + " to approve: "
-                + PlainText.line(RequestWording.action(request)) + "\n"
-                + (url.isEmpty()
-                        ? "ferrohsm approval approve " + request.id() + " --key FILE"
-                        : url + "/#/requests/" + request.id()));
+        invocation.remark(waitingFor(List.of(RequestWording.quorum(request.quorum()))) + " "
+                + PlainText.line(RequestWording.action(request)) + "\n" + waysToVote(List.of(request.id())));
     }
 
     private void report(RequestRecord record, People people, Set<String> named) {

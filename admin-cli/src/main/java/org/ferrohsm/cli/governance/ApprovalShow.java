@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.governance;
 
+import java.util.List;
 import java.util.UUID;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
@@ -21,7 +22,8 @@ import picocli.CommandLine.Mixin;
         name = "show",
         description = {
             "shows a request: what will be done, with which key, on what data, and who asked for it",
-            ApprovalVote.BY_LINK
+            ApprovalVote.BY_LINK,
+            "A link can name several requests, and so can ids with commas between them."
         })
 public final class ApprovalShow extends Verb {
     @Mixin
@@ -54,20 +56,22 @@ public final class ApprovalShow extends Verb {
         }
         try (Hsm hsm = invocation.open()) {
             Requests requests = request.among(invocation, hsm, choice);
-            boolean same = view.show(invocation, ShownRequest.in(requests, request.in(requests)));
+            boolean same = view.show(invocation, request.allIn(requests));
             return same ? ExitCode.OK : ExitCode.INVALID;
         }
     }
 
     private ExitCode showRemote() {
-        UUID id = RemoteRequests.idIn(request.id);
+        List<UUID> ids = RemoteRequests.idsIn(request.id);
         if (key == null) {
             throw new CliException(
                     ExitCode.USAGE, "the service shows a request only to an approver: name your key with --key FILE");
         }
         try (RemoteRequests remote = RemoteRequests.signIn(
-                trust.connect(PastedLink.cleaned(request.id), invocation), key.open(invocation), id.toString())) {
-            return view.show(invocation, remote.fetch(id)) ? ExitCode.OK : ExitCode.INVALID;
+                trust.connect(PastedLink.cleaned(request.id), invocation),
+                key.open(invocation),
+                ids.get(0).toString())) {
+            return view.show(invocation, remote.fetch(ids)) ? ExitCode.OK : ExitCode.INVALID;
         }
     }
 }

@@ -3,6 +3,7 @@
 package org.ferrohsm.cli.governance;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.OutputFile;
 import org.ferrohsm.cli.command.TextFile;
@@ -54,10 +55,13 @@ public final class ApprovalSign extends Verb {
 
     @Override
     protected ExitCode run() {
-        String said = comment.checked();
+        String typed = comment.checked();
         RequestFile exported = RequestFiles.read(TextFile.ascii(file), file.toString());
         Request request = exported.request();
-        view.confirm(invocation, ShownRequest.of(exported), verdict, confirmation);
+        List<ShownRequest> shown = List.of(ShownRequest.of(exported));
+        String said = VoteComment.of(
+                invocation, view.present(invocation, shown, verdict).get(0), verdict, typed);
+        RequestView.confirm(invocation, shown, verdict, confirmation);
         Vote vote = Vote.cast(
                 request.digest(), verdict, key.open(invocation), Machine.clock().millis(), said);
         OutputFile.write(

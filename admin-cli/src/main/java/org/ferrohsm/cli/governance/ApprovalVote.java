@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.governance;
 
+import java.util.List;
 import java.util.UUID;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
@@ -12,11 +13,8 @@ import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.input.Confirmation;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.boot.Machine;
-import org.ferrohsm.core.governance.approval.RequestRecord;
-import org.ferrohsm.core.governance.approval.RequestWording;
+import org.ferrohsm.cli.remote.ServiceClient;
 import org.ferrohsm.core.governance.approval.Verdict;
-import org.ferrohsm.core.governance.approval.Vote;
 import org.ferrohsm.core.governance.people.ApproverKey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,10 +23,12 @@ import picocli.CommandLine.Mixin;
 abstract sealed class ApprovalVote extends Verb {
     static final String BY_LINK =
             "REQUEST can also be the request's link. That needs no store: your key signs in to the service.";
+    private static final String SEVERAL =
+            "For a link to several requests, or ids with commas between them, it checks all before it votes on any.";
 
     @Command(
             name = "approve",
-            description = {"approves a request with your key", BY_LINK})
+            description = {"approves a request with your key", BY_LINK, SEVERAL})
     static final class Approve extends ApprovalVote {
         Approve(Invocation invocation) {
             super(invocation, Verdict.APPROVE);
@@ -37,7 +37,7 @@ abstract sealed class ApprovalVote extends Verb {
 
     @Command(
             name = "deny",
-            description = {"denies a request with your key, which ends it", BY_LINK})
+            description = {"denies a request with your key, which ends it", BY_LINK, SEVERAL})
     static final class Deny extends ApprovalVote {
         Deny(Invocation invocation) {
             super(invocation, Verdict.DENY);
@@ -46,7 +46,7 @@ abstract sealed class ApprovalVote extends Verb {
 
     @Command(
             name = "revoke",
-            description = {"withdraws your approval with your key, as long as it has not been used", BY_LINK})
+            description = {"withdraws your approval with your key, as long as it has not been used", BY_LINK, SEVERAL})
     static final class Revoke extends ApprovalVote {
         Revoke(Invocation invocation) {
             super(invocation, Verdict.REVOKE);
@@ -85,10 +85,13 @@ abstract sealed class ApprovalVote extends Verb {
     protected ExitCode run() {
         String said = comment.checked();
         if (RemoteRequests.isLink(request.id)) {
-            UUID id = RemoteRequests.idIn(request.id);
-            try (RemoteRequests remote = RemoteRequests.signIn(
-                    trust.connect(PastedLink.cleaned(request.id), invocation), key.open(invocation), id.toString())) {
-                remote.decide(invocation, remote.fetch(id), verdict, said, view, confirmation);
+            List<UUID> ids = RemoteRequests.idsIn(request.id);
+            ServiceClient service = trust.connect(PastedLink.cleaned(request.id), invocation);
+            ApproverKey opened = key.open(invocation);
+            try (RemoteRequests remote =
+                    RemoteRequests.signIn(service, opened, ids.get(0).toString())) {
+                new Sitting(invocation, remote, view, confirmation, verdict, said)
+                        .decide(remote.fetch(ids), () -> opened);
             }
             return ExitCode.OK;
         }
@@ -97,15 +100,8 @@ abstract sealed class ApprovalVote extends Verb {
         }
         try (Hsm hsm = invocation.open()) {
             Requests requests = request.among(invocation, hsm, choice);
-            RequestRecord record = request.in(requests);
-            view.confirm(invocation, ShownRequest.in(requests, record), verdict, confirmation);
-            ApproverKey opened = key.open(invocation);
-            Vote vote = Vote.cast(
-                    record.request().digest(), verdict, opened, Machine.clock().millis(), said);
-            RequestRecord after = requests.vote(record.request().id(), vote);
-            String missing = RequestWording.missing(after, requests.voters(after.request()));
-            invocation.remark("Request " + record.request().id() + " is " + RequestText.name(after.state())
-                    + (missing.isEmpty() ? "." : ": " + missing + "."));
+            new Sitting(invocation, new BallotBox.Local(requests), view, confirmation, verdict, said)
+                    .decide(request.allIn(requests), () -> key.open(invocation));
         }
         return ExitCode.OK;
     }

@@ -195,7 +195,8 @@ public final class ApproverJoin extends Verb {
                             + service.origin() + "/#/requests/"
                             + change.get().request().id());
             try {
-                remote.decide(invocation, change.get(), Verdict.APPROVE, "", new RequestView(), confirmation);
+                new Sitting(invocation, remote, new RequestView(), confirmation, Verdict.APPROVE, "")
+                        .decide(List.of(change.get()), () -> key);
             } catch (CliException e) {
                 if (e.exit() != ExitCode.REFUSED
                         || !isApproved(remote.fetch(change.get().request().id()))) {

@@ -6,8 +6,11 @@ package org.ferrohsm.cli.governance;
 final class PastedLink {
     private PastedLink() {}
 
-    /** Without the brackets and the punctuation of the sentence around it, and with its # unescaped. */
+    /** Without the brackets and the punctuation of the sentence around it, and with its # and commas unescaped. */
     static String cleaned(String pasted) {
-        return pasted.strip().replaceAll("^[<(]+|[>).,;!]+$", "").replace("/%23/", "/#/");
+        return pasted.strip()
+                .replaceAll("^[<(]+|[>).,;!]+$", "")
+                .replace("/%23/", "/#/")
+                .replaceAll("%2[Cc]", ",");
     }
 }

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -13,17 +14,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.cli.command.Invocation;
-import org.ferrohsm.cli.input.Confirmation;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.cli.remote.Answer;
 import org.ferrohsm.cli.remote.Call;
 import org.ferrohsm.cli.remote.ServiceClient;
-import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestWording;
-import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.governance.approval.Vote;
 import org.ferrohsm.core.governance.change.RequestFile;
 import org.ferrohsm.core.governance.people.ApproverKey;
@@ -35,17 +33,15 @@ import org.ferrohsm.core.governance.policy.GovernedOperation;
  * Requests as an approver reaches them from a machine without the store, signed in with a key file. The service is not trusted:
  * what is shown and what is signed come from the same bytes, and only the votes so far are its word.
  */
-final class RemoteRequests implements AutoCloseable {
-    private static final Pattern LINK =
-            Pattern.compile("\\S+/requests/(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})/?");
+final class RemoteRequests implements BallotBox, AutoCloseable {
+    private static final Pattern LINK = Pattern.compile("\\S+/requests/([^/]+)/?");
+    private static final Pattern ID = Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     private final ServiceClient service;
-    private final ApproverKey key;
     private final String secret;
 
-    private RemoteRequests(ServiceClient service, ApproverKey key, String secret) {
+    private RemoteRequests(ServiceClient service, String secret) {
         this.service = service;
-        this.key = key;
         this.secret = secret;
     }
 
@@ -54,15 +50,16 @@ final class RemoteRequests implements AutoCloseable {
         return argument.contains("://");
     }
 
-    /** The request that a link is for. */
-    static UUID idIn(String link) {
+    /** The requests that a link is for. */
+    static List<UUID> idsIn(String link) {
         Matcher parts = LINK.matcher(PastedLink.cleaned(link));
-        if (!parts.matches()) {
+        List<String> ids = parts.matches() ? RequestChoice.split(parts.group(1)) : List.of();
+        if (ids.isEmpty() || !ids.stream().allMatch(ID.asMatchPredicate())) {
             throw new CliException(
                     ExitCode.USAGE,
                     "this is not a request's whole link, https://HOST/#/requests/ID: copy all of it, and put it in quotes");
         }
-        return UUID.fromString(parts.group(1));
+        return ids.stream().map(UUID::fromString).distinct().toList();
     }
 
     /** {@code hint} is a token's label or a request's id. */
@@ -83,7 +80,7 @@ final class RemoteRequests implements AutoCloseable {
         if (!secret.matches("fhsp_[\\w.-]+")) {
             throw answer.unexpected("no sign-in");
         }
-        return new RemoteRequests(service, key, secret);
+        return new RemoteRequests(service, secret);
     }
 
     /** The last change that was proposed and is not decided yet. */
@@ -94,11 +91,17 @@ final class RemoteRequests implements AutoCloseable {
                 .valueStream()
                 .filter(request -> request.path("operation").asText().equals(GovernedOperation.CHANGE.toString()))
                 .max(Comparator.comparing(request -> request.path("opened").asText()))
-                .map(request -> idIn(
-                        service.origin() + "/requests/" + request.path("id").asText()));
+                .map(request -> idsIn(service.origin() + "/requests/"
+                                + request.path("id").asText())
+                        .get(0));
     }
 
-    ShownRequest fetch(UUID id) {
+    List<ShownRequest> fetch(List<UUID> ids) {
+        return ids.stream().map(this::fetch).toList();
+    }
+
+    @Override
+    public ShownRequest fetch(UUID id) {
         RequestFile file = RequestFiles.read(
                 send(Call.get("/api/v1/requests/" + id + "/file")).text(), "the service's answer");
         Answer standing = send(Call.get("/api/v1/requests/" + id + "/standing"));
@@ -115,19 +118,8 @@ final class RemoteRequests implements AutoCloseable {
         }
     }
 
-    /** Shows a request, asks, and hands in the vote. */
-    void decide(
-            Invocation invocation,
-            ShownRequest shown,
-            Verdict verdict,
-            String comment,
-            RequestView view,
-            Confirmation confirmation) {
-        view.confirm(invocation, shown, verdict, confirmation);
-        invocation.out().flush();
-        UUID id = shown.request().id();
-        Vote vote = Vote.cast(
-                shown.request().digest(), verdict, key, Machine.clock().millis(), comment);
+    @Override
+    public void cast(Invocation invocation, UUID id, Vote vote) {
         byte[] file = Armour.VOTE.write(id.toString(), vote.encode()).getBytes(StandardCharsets.US_ASCII);
         Answer answer = send(Call.post("/api/v1/requests/" + id + "/votes", "text/plain", file));
         answer.header("FerroHSM-Warning")

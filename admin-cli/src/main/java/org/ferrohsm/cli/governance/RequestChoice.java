@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.governance;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
@@ -13,10 +15,11 @@ import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.PlainText;
+import org.ferrohsm.core.admin.RequestLink;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import picocli.CommandLine.Parameters;
 
-/** The argument that says which request. */
+/** The argument that says which request, or which ones. */
 final class RequestChoice {
     @Parameters(paramLabel = "REQUEST", description = "the request's id; for an open request, a prefix is enough")
     String id = "";
@@ -25,8 +28,9 @@ final class RequestChoice {
     Requests among(Invocation invocation, Hsm hsm, TokenOption choice) {
         if (!choice.isGiven() && hsm.tokens().size() > 1) {
             List<Token> holders = hsm.tokens().stream()
-                    .filter(token ->
-                            wholeId().flatMap(hsm.requests(token)::find).isPresent())
+                    .filter(token -> wholeId(split(id).get(0))
+                            .flatMap(hsm.requests(token)::find)
+                            .isPresent())
                     .toList();
             if (holders.size() == 1) {
                 invocation.remark("The request is in the token "
@@ -37,7 +41,40 @@ final class RequestChoice {
         return hsm.requests(choice.in(hsm));
     }
 
+    /** The ids in a list of them, or at the end of a link. */
+    static List<String> split(String list) {
+        List<String> ids = List.of(list.split(",", -1));
+        if (ids.size() > RequestLink.MOST) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "these are " + ids.size() + " requests, but one command takes at most " + RequestLink.MOST
+                            + ": divide them between several");
+        }
+        if (ids.size() > 1 && ids.contains("")) {
+            throw new CliException(
+                    ExitCode.USAGE, "an id is missing beside a comma: write the requests as ID,ID without spaces");
+        }
+        return ids;
+    }
+
+    /** Each request of a list, once. */
+    List<ShownRequest> allIn(Requests requests) {
+        Set<UUID> found = new HashSet<>();
+        return split(id).stream()
+                .map(each -> find(requests, each))
+                .filter(record -> found.add(record.request().id()))
+                .map(record -> ShownRequest.in(requests, record))
+                .toList();
+    }
+
     RequestRecord in(Requests requests) {
+        if (split(id).size() > 1) {
+            throw new CliException(ExitCode.USAGE, "this command takes one request: run it for each id");
+        }
+        return find(requests, id);
+    }
+
+    private static RequestRecord find(Requests requests, String id) {
         List<RequestRecord> open = requests.open().stream()
                 .filter(record -> record.request().id().toString().startsWith(id))
                 .toList();
@@ -48,10 +85,10 @@ final class RequestChoice {
         if (open.size() == 1) {
             return open.get(0);
         }
-        return wholeId().flatMap(requests::find).orElseThrow(this::unknown);
+        return wholeId(id).flatMap(requests::find).orElseThrow(() -> unknown(id));
     }
 
-    private Optional<UUID> wholeId() {
+    private static Optional<UUID> wholeId(String id) {
         try {
             return Optional.of(UUID.fromString(id));
         } catch (IllegalArgumentException e) {
@@ -59,7 +96,7 @@ final class RequestChoice {
         }
     }
 
-    private CliException unknown() {
+    static CliException unknown(String id) {
         return new CliException(
                 ExitCode.NOT_FOUND,
                 "there is no request " + id + "; `ferrohsm approval list` shows those that are open");

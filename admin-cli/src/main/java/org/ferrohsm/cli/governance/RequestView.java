@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.governance;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -10,17 +11,20 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.input.Confirmation;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.approval.FileList;
 import org.ferrohsm.core.governance.approval.RequestWording;
 import org.ferrohsm.core.governance.approval.Verdict;
 import picocli.CommandLine.Option;
 
-/** Shows a request to somebody who decides it, and compares it with a file that they know. */
+/** Shows requests to somebody who decides them, and compares them with files that they know. */
 final class RequestView {
     @Option(
             names = "--file",
@@ -32,27 +36,52 @@ final class RequestView {
     @Option(names = "--verbose", description = "also show the request's ids and digests")
     boolean verbose;
 
-    /** False if the request is about something other than {@code --file}. */
-    boolean show(Invocation invocation, ShownRequest shown) {
-        Optional<Comparison> compared = compare(shown);
-        print(invocation, shown, shown.difference(), compared);
-        return compared.map(Comparison::matches).orElse(true);
+    /** A request, and what came of comparing it with {@code --file}. */
+    record Seen(ShownRequest shown, Optional<Comparison> compared) {
+        boolean differs() {
+            return compared.filter(each -> !each.matches()).isPresent();
+        }
     }
 
-    /** Returns only if the verdict may be signed. The question repeats what and who, so that no long text can hide them. */
-    void confirm(Invocation invocation, ShownRequest shown, Verdict verdict, Confirmation confirmation) {
-        Optional<Comparison> compared = compare(shown);
-        if (compared.isPresent() && !compared.get().matches() && verdict == Verdict.APPROVE) {
+    /** False if a request is about something other than {@code --file}. */
+    boolean show(Invocation invocation, List<ShownRequest> requests) {
+        List<Seen> all = compare(requests);
+        print(invocation, all, ShownRequest::difference);
+        return all.stream().noneMatch(Seen::differs);
+    }
+
+    /** Shows the requests before a vote. Returns only if the verdict may be signed for all. */
+    List<Seen> present(Invocation invocation, List<ShownRequest> requests, Verdict verdict) {
+        List<Seen> all = compare(requests);
+        String differences = all.stream()
+                .filter(Seen::differs)
+                .map(seen -> (all.size() == 1
+                                ? "the request "
+                                : "request " + seen.shown.request().id() + " ")
+                        + seen.compared.orElseThrow().verdict())
+                .collect(Collectors.joining("; and "));
+        if (!differences.isEmpty() && verdict == Verdict.APPROVE) {
             throw new CliException(
                     ExitCode.INVALID,
-                    "the request " + compared.get().verdict()
-                            + ". So nothing was signed; deny it if nobody can explain it");
+                    differences + ". So nothing was signed; deny " + (all.size() == 1 ? "it" : "the requests")
+                            + " if nobody can explain it");
         }
-        print(invocation, shown, difference(shown, verdict), compared);
+        print(invocation, all, shown -> difference(shown, verdict));
+        invocation.out().flush();
+        return all;
+    }
+
+    /** The question repeats what and who, so that no long text can hide them. */
+    static void confirm(
+            Invocation invocation, List<ShownRequest> requests, Verdict verdict, Confirmation confirmation) {
         confirmation.require(
                 invocation.terminal(),
-                verdict.name().toLowerCase(Locale.ROOT) + " the request to " + RequestWording.action(shown.request())
-                        + ", asked by " + RequestLines.askedBy(shown));
+                verdict.name().toLowerCase(Locale.ROOT) + " "
+                        + (requests.size() == 1 ? "" : requests.size() + " requests: ")
+                        + requests.stream()
+                                .map(shown -> "the request to " + RequestWording.action(shown.request()) + ", asked by "
+                                        + RequestLines.askedBy(shown))
+                                .collect(Collectors.joining("; and ")));
     }
 
     /** A change that cannot be shown can still be denied. */
@@ -67,8 +96,31 @@ final class RequestView {
         }
     }
 
-    private void print(
-            Invocation invocation, ShownRequest shown, List<String> difference, Optional<Comparison> compared) {
+    private void print(Invocation invocation, List<Seen> all, Function<ShownRequest, List<String>> differences) {
+        List<String> lines = new ArrayList<>();
+        List<Map<String, Object>> objects = new ArrayList<>();
+        for (Seen seen : all) {
+            List<String> difference = differences.apply(seen.shown);
+            objects.add(fields(seen.shown, difference, seen.compared));
+            if (all.size() > 1) {
+                lines.add("Request " + objects.size() + " of " + all.size() + ": "
+                        + seen.shown.request().id());
+            }
+            lines.addAll(RequestLines.of(
+                    seen.shown,
+                    difference,
+                    seen.compared.map(Comparison::verdict),
+                    verbose,
+                    Machine.clock().instant().atZone(ZoneId.systemDefault())));
+            if (objects.size() < all.size()) {
+                lines.add("");
+            }
+        }
+        invocation.output().statement(lines, all.size() == 1 ? objects.get(0) : Map.of("requests", objects));
+    }
+
+    private static Map<String, Object> fields(
+            ShownRequest shown, List<String> difference, Optional<Comparison> compared) {
         Map<String, Object> fields = RequestText.details(shown);
         if (!difference.isEmpty()) {
             fields.put("difference", difference);
@@ -85,19 +137,31 @@ final class RequestView {
                             .toList());
         });
         compared.ifPresent(each -> fields.put("file", each.field()));
-        invocation
-                .output()
-                .statement(
-                        RequestLines.of(
-                                shown,
-                                difference,
-                                compared.map(Comparison::verdict),
-                                verbose,
-                                Machine.clock().instant().atZone(ZoneId.systemDefault())),
-                        fields);
+        return fields;
     }
 
-    private Optional<Comparison> compare(ShownRequest shown) {
-        return files.isEmpty() ? Optional.empty() : Optional.of(Comparison.of(shown, files));
+    private List<Seen> compare(List<ShownRequest> requests) {
+        boolean several = requests.size() > 1;
+        for (Path path : files) {
+            if (several && Files.exists(path) && !Files.isRegularFile(path) && !Files.isDirectory(path)) {
+                throw new CliException(
+                        ExitCode.USAGE,
+                        path + " can be read only once, but each request is compared with it: save it to a file");
+            }
+        }
+        return requests.stream()
+                .map(shown -> new Seen(
+                        shown,
+                        files.isEmpty() || (several && hasEndedWithoutList(shown))
+                                ? Optional.empty()
+                                : Optional.of(Comparison.of(shown, files))))
+                .toList();
+    }
+
+    /** Such a request takes no vote, and must not keep the others from being compared. */
+    private static boolean hasEndedWithoutList(ShownRequest shown) {
+        return FileList.isSubjectOf(shown.request())
+                && shown.file().files().isEmpty()
+                && shown.record().filter(record -> record.state().isOver()).isPresent();
     }
 }

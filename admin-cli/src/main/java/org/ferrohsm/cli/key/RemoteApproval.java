@@ -8,9 +8,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.ferrohsm.cli.command.ApprovalWait;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.output.CliException;
@@ -20,6 +22,7 @@ import org.ferrohsm.cli.remote.Answer;
 import org.ferrohsm.cli.remote.AuthenticatedClient;
 import org.ferrohsm.cli.remote.Call;
 import org.ferrohsm.cli.remote.ServiceClient;
+import org.ferrohsm.core.admin.RequestLink;
 import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.governance.approval.ClosingReason;
 
@@ -37,7 +40,7 @@ final class RemoteApproval {
     private final String result;
     private final String page;
     private final Set<String> named = new HashSet<>();
-    private volatile JsonNode announced = MissingNode.getInstance();
+    private volatile JsonNode first = MissingNode.getInstance();
     private Instant ends = Machine.clock().instant().plus(ServiceClient.PATIENCE);
 
     RemoteApproval(Invocation invocation, AuthenticatedClient client, Answer waiting) {
@@ -53,19 +56,39 @@ final class RemoteApproval {
         this.id = UUID.fromString(fields.path("request").asText());
     }
 
-    String described() {
-        return "request " + id + " waits for its approvers at " + page;
+    static String described(List<RemoteApproval> all) {
+        return all.stream().map(each -> "request " + each.id).collect(Collectors.joining(" and "))
+                + (all.size() == 1 ? " waits for its" : " wait for their") + " approvers at "
+                + String.join(" and ", links(all));
     }
 
-    void announce() {
-        announced = send(Call.get("/api/v1/requests/" + id)).require().json();
-        invocation.remark(
-                "Waiting for " + PlainText.line(announced.path("quorum").asText()) + " to approve:\n" + page);
+    /** What a job prints before it waits. Each of the requests has been {@linkplain #read read}. */
+    static String announcement(List<RemoteApproval> all) {
+        return ApprovalWait.waitingFor(all.stream()
+                        .map(each -> PlainText.line(each.first.path("quorum").asText()))
+                        .toList())
+                + "\n" + String.join("\n", links(all));
+    }
+
+    /** The service names its own address only in the link to one request. */
+    private static List<String> links(List<RemoteApproval> all) {
+        String page = all.get(0).page;
+        int end = page.lastIndexOf(RequestLink.PATH);
+        return all.size() == 1 || end < 0
+                ? all.stream().map(each -> each.page).toList()
+                : RequestLink.to(
+                        page.substring(0, end),
+                        all.stream().map(each -> each.id).toList());
+    }
+
+    /** Asks the service who decides the request, and who has asked. */
+    void read() {
+        first = send(Call.get("/api/v1/requests/" + id)).require().json();
     }
 
     /** Whether a CI job has asked with its JWT. */
     boolean isForJob() {
-        return announced.has("job");
+        return first.has("job");
     }
 
     void withdraw() {
@@ -80,7 +103,7 @@ final class RemoteApproval {
     /** Empty if a new policy has ended the request. */
     Optional<Answer> await() {
         ApprovalWait wait = invocation.approvals();
-        JsonNode request = announced;
+        JsonNode request = first;
         while (true) {
             follow(request);
             long seconds = Math.min(POLL.toSeconds(), wait.timeLeft().toSeconds());

@@ -2,18 +2,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.key;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.remote.Answer;
 import org.ferrohsm.cli.remote.AuthenticatedClient;
 import org.ferrohsm.cli.remote.Call;
+import org.jspecify.annotations.Nullable;
 
 /** Calls to the HTTP service that are of use only together. If one fails, or the job is stopped, their open requests are withdrawn. */
 final class RemoteApprovals implements AutoCloseable {
@@ -23,10 +24,14 @@ final class RemoteApprovals implements AutoCloseable {
     private final Invocation invocation;
     private final AuthenticatedClient client;
     private final List<RemoteApproval> open = new CopyOnWriteArrayList<>();
+    private final List<Asked> calls = new ArrayList<>();
     private final Thread onSignal = new Thread(this::withdrawForJob, "ferrohsm-withdraw");
 
     /** Whether the requests stay for the command's next run. */
     private boolean resumable;
+
+    /** Whether the link to every open request has been printed. */
+    private boolean announced;
 
     RemoteApprovals(Invocation invocation, AuthenticatedClient client) {
         this.invocation = invocation;
@@ -34,7 +39,10 @@ final class RemoteApprovals implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(onSignal);
     }
 
-    /** Sends a call. What it returns waits for the answer or, without {@code --wait}, ends the command if approval is needed. */
+    /**
+     * Sends a call. What it returns waits for the answer or, without {@code --wait}, ends the command if approval is needed. The first
+     * wait prints one link for all requests that are open by then.
+     */
     Supplier<Answer> ask(Call call) {
         return follow(call, send(call).require());
     }
@@ -52,18 +60,58 @@ final class RemoteApprovals implements AutoCloseable {
     }
 
     private Supplier<Answer> follow(Call call, Answer first) {
-        if (first.status() != RemoteApproval.WAITING) {
-            return () -> first;
+        Asked asked = new Asked(call, first);
+        calls.add(asked);
+        return asked;
+    }
+
+    /** A call with the service's last answer, and with its request while it waits. */
+    private final class Asked implements Supplier<Answer> {
+        private final Call call;
+        private Answer answer;
+        private @Nullable RemoteApproval approval;
+
+        Asked(Call call, Answer first) {
+            this.call = call;
+            this.answer = first;
+            watch();
         }
-        RemoteApproval approval = new RemoteApproval(invocation, client, first);
-        open.add(approval);
-        if (invocation.approvals().isWanted()) {
-            approval.announce();
+
+        private void watch() {
+            approval =
+                    answer.status() == RemoteApproval.WAITING ? new RemoteApproval(invocation, client, answer) : null;
+            if (approval != null) {
+                open.add(approval);
+                announced = false;
+                if (invocation.approvals().isWanted()) {
+                    approval.read();
+                }
+            }
         }
-        return () -> await(approval).orElseGet(() -> {
-            invocation.remark("A new policy has ended the request. Asking again.");
-            return ask(call).get();
-        });
+
+        private void askAgain() {
+            if (approval != null) {
+                open.remove(approval);
+                answer = send(call).require();
+                watch();
+            }
+        }
+
+        @Override
+        public Answer get() {
+            while (approval != null) {
+                Optional<Answer> result = await(approval);
+                if (result.isPresent()) {
+                    answer = result.get();
+                    approval = null;
+                } else {
+                    // It has ended the other requests too, and the new ones share a link again.
+                    invocation.remark("A new policy has ended the request. Asking again.");
+                    calls.forEach(Asked::askAgain);
+                }
+            }
+            return answer;
+        }
     }
 
     private Optional<Answer> await(RemoteApproval approval) {
@@ -71,9 +119,13 @@ final class RemoteApprovals implements AutoCloseable {
             if (!invocation.approvals().isWanted()) {
                 throw new CliException(
                         ExitCode.APPROVAL_NEEDED,
-                        open.stream().map(RemoteApproval::described).collect(Collectors.joining(", and "))
+                        RemoteApproval.described(open)
                                 + " - add --wait, or repeat the command once "
                                 + (open.size() == 1 ? "it is" : "all are") + " approved");
+            }
+            if (!announced) {
+                announced = true;
+                invocation.remark(RemoteApproval.announcement(open));
             }
             return approval.await();
         } catch (CliException e) {

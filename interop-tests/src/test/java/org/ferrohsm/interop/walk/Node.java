@@ -195,6 +195,11 @@ public final class Node implements AutoCloseable {
 
     /** Runs {@code ferrohsm LINE}, in which each {@code {}} stands for a value. Every question is answered with yes. */
     public Answer run(String line, Object... values) {
+        return watch(remark -> {}, line, values);
+    }
+
+    /** The same, and tells {@code reader} each of the command's remarks at the moment when it is printed. */
+    public Answer watch(Consumer<String> reader, String line, Object... values) {
         String[] words = line.strip().split(" +");
         int next = 0;
         for (int i = 0; i < words.length; i++) {
@@ -203,7 +208,16 @@ public final class Node implements AutoCloseable {
             }
         }
         StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
+        StringWriter err = new StringWriter() {
+            private int read;
+
+            @Override
+            public void flush() {
+                String fresh = toString().substring(read);
+                read += fresh.length();
+                reader.accept(fresh);
+            }
+        };
         int code = Main.run(
                 words, environment, new PrintWriter(out), new PrintWriter(err), new Agreeing(err, beforeAnswering));
         return new Answer(code == 0, code, out.toString(), err.toString() + out);
