@@ -488,7 +488,11 @@
         <groupId>net.jsign</groupId>
         <artifactId>jsign-core</artifactId>
         <version>${jsign.version}</version>
-        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>net.jsign</groupId>
+        <artifactId>jsign-crypto</artifactId>
+        <version>${jsign.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.crypto.tink</groupId>

@@ -34,6 +34,27 @@
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>
+    <!-- Reads and writes Windows programs. Its own libraries serve other formats and key stores, or repeat Bouncy Castle. -->
+    <dependency>
+      <groupId>net.jsign</groupId>
+      <artifactId>jsign-core</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>net.jsign</groupId>
+      <artifactId>jsign-crypto</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- For the SQLite binding, which would else search every jar for it and load java.util.logging: 60 ms of a start. -->
     <dependency>
       <groupId>org.slf4j</groupId>

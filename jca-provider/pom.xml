@@ -92,6 +92,7 @@
     <dependency>
       <groupId>net.jsign</groupId>
       <artifactId>jsign-core</artifactId>
+      <scope>test</scope>
       <exclusions>
         <!-- The same classes as bcpkix-jdk18on, older. -->
         <exclusion>

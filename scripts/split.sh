@@ -32,7 +32,7 @@ give() {
 
 give ferrohsm usr/bin usr/share "$tree/bin" "$tree/share" "$tree/lib/help" "$tree/lib/help.sh" "$tree/lib/java/ferrohsm-cli.*" \
     "$tree/lib/java/ferrohsm-service.jar" "$tree/lib/native/ferrohsm-private-daemon"
-for library in picocli jetty prometheus nimbus acme4j jose4j; do
+for library in picocli jsign jetty prometheus nimbus acme4j jose4j; do
     give ferrohsm "$tree/lib/java/$library-*.jar"
 done
 give libferrohsm-pkcs11 "$tree/lib/java/ferrohsm-pkcs11-bridge.jar"

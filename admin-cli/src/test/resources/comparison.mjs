@@ -15,7 +15,7 @@ const { matchFile } = await import('./match.js');
 
 for (const { name, request, format, tr, items, given } of JSON.parse(readFileSync('cases.json', 'utf8'))) {
   const files = Object.entries(given).map(([path, content]) =>
-    ({ file: new File([Buffer.from(content, 'latin1')], path.split('/').pop()), isInFolder: path.includes('/') }));
+    ({ file: new File([Buffer.from(content, 'latin1')], path.split('/').pop()), isInFolder: path.includes('/'), path: path.includes('/') ? path : undefined }));
   const list = { hash: tr ? 'mu' : 'sha256', tr, format, mechanism: request.mechanism, items };
   const matches = format
     ? compare(list, await checksumsOf(list, files)).every(result => result === 'matches')

@@ -69,6 +69,11 @@ public final class PrivateFiles {
         return confirmed(Files.createTempDirectory(parent, prefix, Host.PLATFORM.privateAttribute(true)));
     }
 
+    /** Whether an ordinary new file gets its permissions from its folder, as on Windows. */
+    public static boolean inheritsAccess() {
+        return Host.PLATFORM.inheritsAccess();
+    }
+
     /** Gives a file the permissions of another and, if root asks, its owner: else root would lock that owner out. */
     public static void copyAccess(Path from, Path to) throws IOException {
         Host.PLATFORM.copyAccess(from, to);

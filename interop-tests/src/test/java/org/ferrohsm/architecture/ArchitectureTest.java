@@ -240,6 +240,7 @@ class ArchitectureTest {
         confine("com.kenai..", "org.ferrohsm.helper..");
         confine("run.endive..", "org.ferrohsm.sandbox..");
         confine("picocli..", "org.ferrohsm.cli..");
+        confine("net.jsign..", "org.ferrohsm.cli.codesign..");
         confine(
                 "com.fasterxml.jackson..",
                 "org.ferrohsm.cli..",
@@ -257,6 +258,7 @@ class ArchitectureTest {
                 "org.bouncycastle..",
                 "org.ferrohsm.rest.tls..",
                 "org.ferrohsm.rest.kmip..",
+                "org.ferrohsm.cli.codesign..",
                 "org.ferrohsm.cli.nss..",
                 FAMILY + "..",
                 "org.ferrohsm.core.anchor..",

@@ -38,7 +38,7 @@ class PackageOrderTest {
                         "mechanism.family, threshold > mechanism > object, engine, primitive"),
                 new Order("admin-cli", "org.ferrohsm.cli", """
                         app > kubernetes, server > apply > token, key, cert, governance, client, audit, compliance, store, imports, setup > openpgp > command
-                        > doctor, help, nss, pkcs11, remote, softhsm > pki > source > input > output
+                        > codesign, doctor, help, nss, pkcs11, remote, softhsm > pki > source > input > output
                         """));
     }
 

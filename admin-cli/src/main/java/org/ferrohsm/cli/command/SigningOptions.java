@@ -31,8 +31,8 @@ public final class SigningOptions {
     }
 
     /** What JWS, and so the HTTP service, calls the method of an RSA or EC key. */
-    public String jwsName(boolean rsa) {
-        return (rsa ? (pss ? "PS" : "RS") : "ES") + hashOr("sha256").substring("sha".length());
+    public static String jwsName(boolean rsa, String hash, boolean pss) {
+        return (rsa ? (pss ? "PS" : "RS") : "ES") + hash.substring("sha".length());
     }
 
     /** The name of the hash that was chosen. */

@@ -2,14 +2,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.governance;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ferrohsm.cli.codesign.ToolInput;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.admin.ClientKeyOperations.RequestedFiles;
@@ -29,10 +33,11 @@ import org.ferrohsm.crypto.engine.Engines;
 record Comparison(String given, Optional<String> form, String why) {
     private static final int NAMED = 3;
 
-    /** Nothing tells these programs' calls from others. */
+    /** The token cannot tell these programs' calls from others. */
     private static final String SIGN_MORE =
-            "it is for another file, or comes from a program that signs more than the file, as gpg, CMS,"
-                    + " Authenticode and jar signers do. Their requests cannot be checked";
+            "it is for another file, is forged, or comes from a program that signs more than the"
+                    + " file, such as gpg, jarsigner or osslsigncode. What `ferrohsm key sign` asks for can be compared, with"
+                    + " --format openpgp, jar or authenticode";
 
     static Comparison of(ShownRequest shown, List<Path> paths) {
         String given = named(paths);
@@ -43,24 +48,82 @@ record Comparison(String given, Optional<String> form, String why) {
                     .orElseThrow(() -> new CliException(
                             ExitCode.NOT_FOUND, "the request's list of files is gone, so nothing can be compared"));
             ListCheck check = new ListCheck(
-                    list, Objects.requireNonNullElse(request.subject().mechanism(), -1L), paths);
+                    list,
+                    shown.file().claims(),
+                    Objects.requireNonNullElse(request.subject().mechanism(), -1L),
+                    paths);
             return check.objection()
                     .map(why -> new Comparison(given, Optional.empty(), why))
-                    .orElseGet(() ->
-                            new Comparison(named(check.used()), Optional.of("by " + list.hash() + " checksums"), ""));
+                    .orElseGet(() -> new Comparison(
+                            named(check.used()),
+                            Optional.of(
+                                    list.format().isEmbedded()
+                                            ? "as the format " + list.format() + " signs it"
+                                            : "by " + list.hash() + " checksums"),
+                            ""));
         }
-        if (paths.size() > 1 || Files.isDirectory(paths.get(0))) {
-            throw new CliException(ExitCode.USAGE, "this request is not about a set of files: give --file one file");
+        if (paths.size() == 1 && !Files.isDirectory(paths.get(0))) {
+            return of(request, paths.get(0));
         }
-        try (InputStream in = Files.newInputStream(paths.get(0))) {
-            FileMatch match = FileMatch.of(request, String.valueOf(paths.get(0).getFileName()), in, new Engines());
-            boolean maySignMore = match.form().isEmpty()
-                    && match.why().isEmpty()
-                    && request.subject().operation() == GovernedOperation.SIGN;
-            return new Comparison(given, match.form(), maySignMore ? SIGN_MORE : match.why());
+        // A link can name several requests, so the other files may be meant for other ones.
+        return paths.stream()
+                .flatMap(path -> filesIn(path).stream())
+                .map(file -> of(request, file))
+                .filter(Comparison::matches)
+                .findFirst()
+                .orElseGet(() -> new Comparison(given, Optional.empty(), isSignature(request) ? SIGN_MORE : ""));
+    }
+
+    /** Compares a request for one operation with one file, and with what jsign would sign for it. */
+    private static Comparison of(Request request, Path file) {
+        String name = String.valueOf(file.getFileName());
+        try (InputStream in = Files.newInputStream(file)) {
+            FileMatch match = FileMatch.of(request, name, in, new Engines());
+            if (match.form().isPresent() || !match.why().isEmpty() || !isSignature(request)) {
+                return new Comparison(file.toString(), match.form(), match.why());
+            }
         } catch (IOException e) {
-            throw new CliException(ExitCode.NOT_FOUND, given + " cannot be read: check its path and permissions");
+            throw unreadable(file);
         }
+        boolean isJsign = ToolInput.ofJsign(file).stream().anyMatch(input -> signs(request, input));
+        return isJsign
+                ? new Comparison(file.toString(), Optional.of("as jsign signs it"), "")
+                : new Comparison(file.toString(), Optional.empty(), SIGN_MORE);
+    }
+
+    /** Whether the request is for an ordinary signature of these bytes. */
+    private static boolean signs(Request request, byte[] input) {
+        try {
+            return isSignature(request)
+                    && FileMatch.of(request, "", new ByteArrayInputStream(input), new Engines())
+                            .form()
+                            .isPresent();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static boolean isSignature(Request request) {
+        return request.subject().operation() == GovernedOperation.SIGN;
+    }
+
+    /** A file, or the files of a folder at any depth. */
+    private static List<Path> filesIn(Path path) {
+        if (!Files.isDirectory(path)) {
+            return List.of(path);
+        }
+        try (Stream<Path> all = Files.walk(path.resolve("."))) {
+            return all.filter(Files::isRegularFile)
+                    .map(Path::normalize)
+                    .sorted()
+                    .toList();
+        } catch (IOException | UncheckedIOException e) {
+            throw unreadable(path);
+        }
+    }
+
+    private static CliException unreadable(Path path) {
+        return new CliException(ExitCode.NOT_FOUND, path + " cannot be read: check its path and permissions");
     }
 
     private static String named(List<Path> paths) {

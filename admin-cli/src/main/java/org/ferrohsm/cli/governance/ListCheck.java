@@ -3,12 +3,14 @@
 package org.ferrohsm.cli.governance;
 
 import java.io.ByteArrayInputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -31,6 +33,7 @@ import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.core.admin.ClientKeyOperations.ListedFile;
 import org.ferrohsm.core.admin.ClientKeyOperations.RequestedFiles;
+import org.ferrohsm.core.governance.approval.FileClaim;
 import org.ferrohsm.core.governance.content.FileEnds;
 import org.ferrohsm.core.openpgp.Sha2;
 import org.ferrohsm.core.text.SmallText;
@@ -58,16 +61,27 @@ final class ListCheck {
     /**
      * Something that the approver has.
      *
-     * @param objection why it must not be signed, if it is what the request is about
+     * @param path the file's path below its folder; for the other kinds only the last part of its name
+     * @param objection why it must not be signed, if it is what the request is about, or why it has no checksum
      */
-    private record Known(Path source, Kind kind, String name, Set<String> checksums, Optional<String> objection) {
+    private record Known(Path source, Kind kind, String path, Set<String> checksums, Optional<String> objection) {
+        String name() {
+            return lastPart(path);
+        }
+
         boolean fits(ListedFile file) {
             return checksums.contains(file.checksum())
-                    && (kind == Kind.PICKED || name.isEmpty() || name.equals(lastPart(file.name())));
+                    && (kind == Kind.PICKED || path.isEmpty() || name().equals(lastPart(file.name())));
+        }
+
+        /** Whether it is in a folder, and a name of the request ends with its whole path there. */
+        boolean isAt(String requested) {
+            return kind == Kind.IN_FOLDER && ("/" + requested.replace('\\', '/')).endsWith("/" + path);
         }
     }
 
     private final RequestedFiles list;
+    private final Optional<ClaimCheck> claims;
     private final long mechanism;
     private final Engines engines = new Engines();
 
@@ -76,8 +90,14 @@ final class ListCheck {
 
     private final List<Known> known = new ArrayList<>();
 
-    ListCheck(RequestedFiles list, long mechanism, List<Path> paths) {
-        this.list = list;
+    /** What is compared with each file of the request. */
+    private final Map<ListedFile, List<Known>> relevant = new HashMap<>();
+
+    ListCheck(RequestedFiles requested, Map<String, FileClaim> claimed, long mechanism, List<Path> paths) {
+        this.claims = Optional.of(requested)
+                .filter(each -> each.format().isEmbedded())
+                .map(each -> new ClaimCheck(each, claimed));
+        this.list = claims.map(ClaimCheck::comparable).orElse(requested);
         this.mechanism = mechanism;
         list.files()
                 .forEach(file -> wanted.computeIfAbsent(lastPart(file.name()), name -> new HashSet<>())
@@ -89,6 +109,23 @@ final class ListCheck {
                 throw new CliException(ExitCode.NOT_FOUND, path + " cannot be read: check its path and permissions");
             }
         }
+        list.files().forEach(file -> relevant.put(file, relevantTo(file.name())));
+    }
+
+    /** All that the approver has, but of a folder that has a file at the name's path, only that file. */
+    private List<Known> relevantTo(String name) {
+        Set<Path> exact = known.stream()
+                .filter(each -> each.isAt(name))
+                .map(Known::source)
+                .collect(Collectors.toSet());
+        return known.stream()
+                .filter(each -> !exact.contains(each.source) || each.isAt(name))
+                .toList();
+    }
+
+    /** What vouches for a file of the request. */
+    private Stream<Known> witnesses(ListedFile file) {
+        return relevant.getOrDefault(file, List.of()).stream().filter(each -> each.fits(file));
     }
 
     /** Why the request is not about what the approver has; empty if it is. */
@@ -102,33 +139,51 @@ final class ListCheck {
 
     /** The paths that vouch for a file of the request. */
     List<Path> used() {
-        return known.stream()
-                .filter(each -> list.files().stream().anyMatch(each::fits))
+        Set<Path> sources = list.files().stream()
+                .flatMap(this::witnesses)
                 .map(Known::source)
+                .collect(Collectors.toSet());
+        return known.stream()
+                .map(Known::source)
+                .filter(sources::contains)
                 .distinct()
                 .toList();
     }
 
     private Optional<String> unmatched() {
-        List<String> names = list.files().stream()
-                .filter(file -> known.stream().noneMatch(each -> each.fits(file)))
-                .map(file -> PlainText.quoted(file.name()))
+        List<ListedFile> files = list.files().stream()
+                .filter(file -> witnesses(file).findAny().isEmpty())
                 .toList();
-        return names.isEmpty()
-                ? Optional.empty()
-                : Optional.of("nothing there has the " + list.hash() + (list.byMu() ? " of " : " checksum of ")
-                        + names.stream().limit(NAMED).collect(Collectors.joining(", "))
-                        + (names.size() > NAMED ? " and " + (names.size() - NAMED) + " more" : "")
-                        + (list.byMu()
-                                ? ". Mu is computed from the file itself, so a checksum cannot stand in for it"
-                                : ""));
+        if (files.isEmpty()) {
+            return Optional.empty();
+        }
+        String names = files.stream()
+                        .limit(NAMED)
+                        .map(file -> PlainText.quoted(file.name()))
+                        .collect(Collectors.joining(", "))
+                + (files.size() > NAMED ? " and " + (files.size() - NAMED) + " more" : "");
+        if (claims.isPresent()) {
+            return Optional.of("no file there gives what would be signed for " + names + ". " + hint(files.get(0)));
+        }
+        return Optional.of("nothing there has the " + list.hash() + (list.byMu() ? " of " : " checksum of ") + names
+                + (list.byMu() ? ". Mu is computed from the file itself, so a checksum cannot stand in for it" : ""));
+    }
+
+    /** Why the approver's copy of a program or jar could not be read, or else what can be compared. */
+    private String hint(ListedFile file) {
+        return relevant.getOrDefault(file, List.of()).stream()
+                .filter(each -> known.size() == 1 || each.name().equals(lastPart(file.name())))
+                .flatMap(each -> each.objection.stream())
+                .findFirst()
+                .orElse("Only the unsigned file itself can be compared, and not its checksum");
     }
 
     /** One witness for a file is not enough if another contradicts it. */
     private Optional<String> objection(ListedFile file) {
         String name = lastPart(file.name());
-        List<Known> namesakes =
-                known.stream().filter(each -> each.name.equals(name)).toList();
+        List<Known> namesakes = relevant.getOrDefault(file, List.of()).stream()
+                .filter(each -> each.name().equals(name))
+                .toList();
         boolean hasIt = namesakes.stream().anyMatch(each -> each.kind != Kind.LISTED && each.fits(file));
         return namesakes.stream()
                 .filter(each -> Collections.disjoint(each.checksums, wanted.getOrDefault(name, Set.of()))
@@ -136,8 +191,7 @@ final class ListCheck {
                 .map(each -> each.source + (each.kind == Kind.PICKED ? " has the name " : " has a file with the name ")
                         + PlainText.quoted(name) + ", but another checksum")
                 .findFirst()
-                .or(() -> known.stream()
-                        .filter(each -> each.fits(file))
+                .or(() -> witnesses(file)
                         .flatMap(each -> each.objection.stream())
                         .map(why -> "as to " + PlainText.quoted(file.name()) + ", " + why)
                         .findFirst());
@@ -145,8 +199,7 @@ final class ListCheck {
 
     /** The requester chooses the names, so a checksum could stand in for a picked file under a name that only looks like its own. */
     private Optional<String> overruled() {
-        if (list.files().stream()
-                .allMatch(file -> known.stream().anyMatch(each -> each.kind != Kind.LISTED && each.fits(file)))) {
+        if (list.files().stream().allMatch(file -> witnesses(file).anyMatch(each -> each.kind != Kind.LISTED))) {
             return Optional.empty();
         }
         Set<Path> counted = new HashSet<>(used());
@@ -159,21 +212,31 @@ final class ListCheck {
 
     private void add(Path path) throws IOException {
         if (Files.isDirectory(path)) {
-            try (Stream<Path> all = Files.walk(path.toRealPath())) {
+            Path folder = path.toRealPath();
+            try (Stream<Path> all = Files.walk(folder)) {
                 for (Path file : all.filter(each ->
                                 wanted.containsKey(String.valueOf(each.getFileName())) && Files.isRegularFile(each))
                         .toList()) {
+                    String below = folder.relativize(file).toString().replace(File.separatorChar, '/');
                     try (InputStream in = Files.newInputStream(file)) {
-                        known.add(read(path, Kind.IN_FOLDER, file, in));
+                        known.add(
+                                claims.isPresent()
+                                        ? rebuild(path, Kind.IN_FOLDER, below, path.resolve(below))
+                                        : read(path, Kind.IN_FOLDER, below, in));
                     }
                 }
             }
             return;
         }
+        String name = String.valueOf(path.getFileName());
+        if (claims.isPresent()) {
+            known.add(rebuild(path, Kind.PICKED, name, path));
+            return;
+        }
         // It may be a pipe, which can be read only once.
         try (InputStream in = Files.newInputStream(path)) {
             byte[] start = in.readNBytes(SmallText.MAX + 1);
-            Known file = read(path, Kind.PICKED, path, new SequenceInputStream(new ByteArrayInputStream(start), in));
+            Known file = read(path, Kind.PICKED, name, new SequenceInputStream(new ByteArrayInputStream(start), in));
             if (list.format().isOpenPgp() && RpmPackage.isOne(path, start)) {
                 known.add(withParts(file, new RpmPackage(path, engines)));
                 return;
@@ -185,14 +248,26 @@ final class ListCheck {
         }
     }
 
-    private Known read(Path source, Kind kind, Path file, InputStream in) throws IOException {
+    /** A program or a jar. One that cannot be signed vouches for nothing, but it may be meant for another request. */
+    private Known rebuild(Path source, Kind kind, String path, Path file) throws IOException {
+        if (!Files.readAttributes(file, BasicFileAttributes.class).isRegularFile()) {
+            return new Known(source, kind, path, Set.of(), Optional.of(file + " must be a file on a disk"));
+        }
+        try {
+            return new Known(source, kind, path, claims.orElseThrow().valuesOf(file), Optional.empty());
+        } catch (CliException e) {
+            return new Known(source, kind, path, Set.of(), Optional.ofNullable(e.getMessage()));
+        }
+    }
+
+    private Known read(Path source, Kind kind, String path, InputStream in) throws IOException {
         MessageDigest digest = digest();
         FileEnds ends = new FileEnds();
         new DigestInputStream(in, digest).transferTo(ends);
         return new Known(
                 source,
                 kind,
-                String.valueOf(file.getFileName()),
+                path,
                 Set.of(HexFormat.of().formatHex(digest.digest())),
                 ends.objectionInSet(list.format(), mechanism));
     }
@@ -206,7 +281,7 @@ final class ListCheck {
         boolean signsHeader =
                 list.files().stream().anyMatch(each -> each.checksum().equals(header));
         return new Known(
-                file.source, file.kind, file.name, checksums, signsHeader ? rpm.objection() : Optional.empty());
+                file.source, file.kind, file.path, checksums, signsHeader ? rpm.objection() : Optional.empty());
     }
 
     /** Only a file that has nothing else counts, since anybody may have written a line of a longer text. */

@@ -12,8 +12,10 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.core.admin.ClientKeyOperations.ListedFile;
@@ -23,6 +25,7 @@ import org.ferrohsm.core.admin.JobOrigin;
 import org.ferrohsm.core.admin.KeyFingerprint;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.governance.approval.Emergency;
+import org.ferrohsm.core.governance.approval.FileClaim;
 import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
@@ -66,7 +69,7 @@ final class RequestLines {
             ZonedDateTime now) {
         RequestLines view = new RequestLines(shown, now);
         view.addOrigin();
-        shown.file().files().ifPresent(list -> view.addFiles(list, verbose));
+        shown.file().files().ifPresent(list -> view.addFiles(list, shown.file().claims(), verbose));
         RestoreReview.of(view.request).ifPresent(view::addFacts);
         view.addContent(difference, comparison);
         view.addProgress();
@@ -102,13 +105,14 @@ final class RequestLines {
     }
 
     /** A name has its own lines and its quotes, so that it cannot pass for another file. */
-    private void addFiles(RequestedFiles list, boolean all) {
+    private void addFiles(RequestedFiles list, Map<String, FileClaim> claims, boolean all) {
         int count = all ? list.files().size() : Math.min(list.files().size(), FILES_SHOWN);
         for (int i = 0; i < count; i++) {
             ListedFile file = list.files().get(i);
-            String checksum =
-                    all || count == 1 ? file.checksum() : file.checksum().substring(0, 4 * SHORT_DIGEST) + "\u2026";
-            String title = i == 0 ? list.hash().toUpperCase(Locale.ROOT) : "";
+            FileClaim claim = claims.get(file.name());
+            String whole = claim == null ? file.checksum() : claim.checksum();
+            String checksum = all || count == 1 ? whole : whole.substring(0, 4 * SHORT_DIGEST) + "\u2026";
+            String title = i > 0 ? "" : claim == null ? list.hash().toUpperCase(Locale.ROOT) : "Claimed";
             String indent = "";
             String name = PlainText.line(file.name().replace('"', '\''));
             for (String line : PlainText.folded(checksum + " \"" + name + "\"", COLUMNS - TITLE - 4)) {
@@ -123,9 +127,37 @@ final class RequestLines {
         if (list.format().isOpenPgp()) {
             add("OpenPGP", list.fingerprint());
         }
+        if (list.format().isEmbedded()) {
+            add(
+                    "",
+                    "Only the requester says that these are the SHA-256 of what is signed: give the unsigned files to --file.");
+            addItems("Signed as", signedWords(list, claims));
+        }
         if (list.byMu()) {
             add("", "Mu is ML-DSA's own hash of a file. No checksum shows it: give the files to --file.");
         }
+    }
+
+    /** Each description and address that a signature would have, however many files are shown. */
+    private static List<String> signedWords(RequestedFiles list, Map<String, FileClaim> claims) {
+        Map<String, List<String>> names = new LinkedHashMap<>();
+        new TreeMap<>(claims).forEach((name, claim) -> {
+            String words = (claim.description().isEmpty()
+                            ? ""
+                            : "\"" + claim.description().replace('"', '\'') + "\"")
+                    + (claim.url().isEmpty() ? "" : " <" + claim.url() + ">");
+            names.computeIfAbsent(words.strip(), each -> new ArrayList<>()).add(name);
+        });
+        return names.entrySet().stream()
+                .filter(each -> !each.getKey().isEmpty())
+                .map(each -> each.getKey()
+                        + (each.getValue().size() == list.files().size()
+                                ? ""
+                                : ", in "
+                                        + each.getValue().stream()
+                                                .map(PlainText::quoted)
+                                                .collect(Collectors.joining(", "))))
+                .toList();
     }
 
     private void addFacts(RestoreReview review) {

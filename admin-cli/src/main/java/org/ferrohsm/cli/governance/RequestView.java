@@ -17,11 +17,16 @@ import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.input.Confirmation;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.admin.ClientKeyOperations.ListedFile;
+import org.ferrohsm.core.admin.ClientKeyOperations.RequestedFiles;
+import org.ferrohsm.core.admin.SignedData;
 import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.approval.FileClaim;
 import org.ferrohsm.core.governance.approval.FileList;
 import org.ferrohsm.core.governance.approval.RequestWording;
 import org.ferrohsm.core.governance.approval.Verdict;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Shows requests to somebody who decides them, and compares them with files that they know. */
@@ -30,7 +35,7 @@ final class RequestView {
             names = "--file",
             paramLabel = "FILE",
             description =
-                    "check that the request is about exactly this file: the data to sign or decrypt, or the policy. For a set of files, give a folder or a file of checksums, or repeat the option")
+                    "check that the request is about exactly this file: the data to sign or decrypt, or the policy. For a set of files or several requests, give a folder or a file of checksums, or repeat the option")
     List<Path> files = new ArrayList<>();
 
     @Option(names = "--verbose", description = "also show the request's ids and digests")
@@ -126,6 +131,7 @@ final class RequestView {
             fields.put("difference", difference);
         }
         shown.file().files().ifPresent(list -> {
+            Map<String, FileClaim> claims = shown.file().claims();
             fields.put("format", list.format().toString());
             if (list.byMu()) {
                 fields.put("tr", list.fingerprint());
@@ -133,11 +139,29 @@ final class RequestView {
             fields.put(
                     "files",
                     list.files().stream()
-                            .map(file -> new TreeMap<>(Map.of("name", file.name(), list.hash(), file.checksum())))
+                            .map(file -> fields(list, file, claims.get(file.name())))
                             .toList());
         });
         compared.ifPresent(each -> fields.put("file", each.field()));
         return fields;
+    }
+
+    /** A program or a jar has the digest that is signed and the requester's claim, in place of its checksum. */
+    private static Map<String, String> fields(RequestedFiles list, ListedFile file, @Nullable FileClaim claim) {
+        return new TreeMap<>(
+                claim == null
+                        ? Map.of("name", file.name(), list.hash(), file.checksum())
+                        : Map.of(
+                                "name",
+                                file.name(),
+                                "digest",
+                                claim.digest(),
+                                SignedData.CLAIMED,
+                                claim.checksum(),
+                                "description",
+                                claim.description(),
+                                "url",
+                                claim.url()));
     }
 
     private List<Seen> compare(List<ShownRequest> requests) {

@@ -4,6 +4,7 @@ package org.ferrohsm.cli.key;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -14,14 +15,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.ferrohsm.cli.codesign.Replacements;
 import org.ferrohsm.cli.command.DataFiles;
-import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.NewFile;
+import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.pki.MlDsaCheck;
@@ -32,6 +33,7 @@ import org.ferrohsm.core.admin.KeyAction.SignFiles;
 import org.ferrohsm.core.admin.KeyType;
 import org.ferrohsm.core.admin.SignatureFormat;
 import org.ferrohsm.core.ck.Ckk;
+import org.ferrohsm.core.governance.approval.FileClaim;
 import org.ferrohsm.core.openpgp.HashState;
 import org.ferrohsm.core.openpgp.OpenPgpKey;
 import org.ferrohsm.core.openpgp.Sha2;
@@ -49,51 +51,86 @@ final class FileSet implements AutoCloseable {
     private final List<Path> paths;
     private final List<String> names;
 
-    /** Whether it is one file that was not named as a set. */
-    private final boolean single;
+    /** Where each signature goes. Empty for one file that was not named as a set, whose caller writes the signature. */
+    private final List<Path> targets;
+
+    private final Optional<Embedding> embedding;
 
     /** The copy of input that can be read only once. */
     private final @Nullable Path copy;
 
-    private FileSet(SignatureFormat format, List<Path> paths, List<String> names, boolean single, @Nullable Path copy) {
+    private FileSet(
+            SignatureFormat format,
+            List<Path> paths,
+            List<String> names,
+            List<Path> targets,
+            Optional<Embedding> embedding,
+            @Nullable Path copy) {
         this.format = format;
         this.paths = paths;
         this.names = names;
-        this.single = single;
+        this.targets = targets;
+        this.embedding = embedding;
         this.copy = copy;
     }
 
-    static FileSet of(List<Path> paths, SignatureFormat format) {
+    /** Files whose signatures go beside them or, with an {@code embedding}, inside them. */
+    static FileSet of(List<Path> paths, SignatureFormat format, Optional<Embedding> embedding) {
         if (paths.size() > FileInput.MAX_FILES) {
             throw new CliException(
                     ExitCode.USAGE,
                     "--files takes at most 1,000 files, not " + paths.size() + ": sign them in several sets");
         }
-        List<String> names = paths.stream()
-                .map(path -> path.normalize().toString().replace(File.separatorChar, '/'))
-                .toList();
-        FileSet set = new FileSet(format, paths, names, false, null);
+        List<Path> targets = new ArrayList<>();
         Set<Path> seen = new HashSet<>();
         for (Path path : paths) {
-            if (!Files.isRegularFile(path)) {
-                throw new CliException(
-                        ExitCode.NOT_FOUND,
-                        Files.exists(path) ? path + " is not a regular file" : "there is no file " + path);
+            requireRegular(path);
+            Path target = embedding.isPresent() ? path : beside(path, format);
+            if (embedding.isEmpty()) {
+                NewFile.requireNew(target);
             }
-            NewFile.requireNew(set.beside(path));
-            if (!seen.add(DataFiles.read(
-                    path,
-                    in -> path.toAbsolutePath().resolveSibling(".").toRealPath().resolve(path.getFileName())))) {
+            if (!seen.add(identity(target))) {
                 throw new CliException(ExitCode.USAGE, "--files names " + path + " twice");
             }
+            targets.add(target);
         }
-        return set;
+        return new FileSet(format, paths, paths.stream().map(FileSet::name).toList(), targets, embedding, null);
+    }
+
+    /** One file whose signature goes to {@code out}. */
+    static FileSet to(Path path, Path out, SignatureFormat format) {
+        NewFile.requireNew(out);
+        return new FileSet(format, List.of(path), List.of(name(path)), List.of(out), Optional.empty(), null);
+    }
+
+    private static String name(Path path) {
+        return path.normalize().toString().replace(File.separatorChar, '/');
+    }
+
+    static void requireRegular(Path path) {
+        if (!Files.isRegularFile(path)) {
+            throw new CliException(
+                    ExitCode.NOT_FOUND,
+                    Files.exists(path) ? path + " is not a regular file" : "there is no file " + path);
+        }
+    }
+
+    /** A path that is equal for all ways to name a file. The file need not exist, but its folder must. */
+    static Path identity(Path file) {
+        try {
+            return Files.exists(file)
+                    ? file.toRealPath()
+                    : file.toAbsolutePath().resolveSibling(".").toRealPath().resolve(file.getFileName());
+        } catch (IOException e) {
+            throw TextFile.unreadable(file, e);
+        }
     }
 
     /** One file or, for null, the standard input. */
     static FileSet single(@Nullable Path in, SignatureFormat format) {
         if (in != null && Files.isRegularFile(in)) {
-            return new FileSet(format, List.of(in), List.of(String.valueOf(in.getFileName())), true, null);
+            return new FileSet(
+                    format, List.of(in), List.of(String.valueOf(in.getFileName())), List.of(), Optional.empty(), null);
         }
         Path copy = DataFiles.read(in, data -> {
             Path file = PrivateFiles.createTempFile("ferrohsm");
@@ -103,15 +140,23 @@ final class FileSet implements AutoCloseable {
             }
             return file;
         });
-        return new FileSet(format, List.of(copy), List.of("standard input"), true, copy);
+        return new FileSet(format, List.of(copy), List.of("standard input"), List.of(), Optional.empty(), copy);
     }
 
     SignatureFormat format() {
         return format;
     }
 
-    Path path(int index) {
-        return paths.get(index);
+    List<Path> paths() {
+        return paths;
+    }
+
+    List<Path> targets() {
+        return targets;
+    }
+
+    Optional<Embedding> embedding() {
+        return embedding;
     }
 
     /** The hash that was {@code asked} for or, if that is empty, the shortest that all these versions take. */
@@ -124,12 +169,16 @@ final class FileSet implements AutoCloseable {
                         .orElseThrow();
     }
 
-    /** The signature of each file, by all these versions. */
-    List<byte[]> sign(Signers signers, List<Signer> chosen, Sha2 hash, boolean pss) {
-        Map<Signer, SignFiles> orders = new LinkedHashMap<>();
-        chosen.forEach(
-                each -> orders.put(each, order(signers.type(each), signers.publicKey(each), hash.toString(), pss)));
-        List<List<byte[]>> signatures = signers.sign(this, orders);
+    /** Reads the files, and returns the call for each of these versions. */
+    List<Order> orders(Signers signers, List<Signer> chosen, Sha2 hash, boolean pss) {
+        return chosen.stream()
+                .map(each ->
+                        new Order(this, each, order(signers.type(each), signers.publicKey(each), hash.toString(), pss)))
+                .toList();
+    }
+
+    /** The signature of each file by all versions, from the results of their {@link #orders}. */
+    List<byte[]> join(List<List<byte[]>> signatures) {
         return IntStream.range(0, paths.size())
                 .mapToObj(index -> SignatureFiles.join(
                         format, signatures.stream().map(each -> each.get(index)).toList()))
@@ -144,13 +193,14 @@ final class FileSet implements AutoCloseable {
         boolean whole = format == SignatureFormat.OPENPGP_CLEAR
                 || (format == SignatureFormat.BARE && method.needsData())
                 || isGitTag();
-        Form form = whole ? Form.DATA : format.isOpenPgp() ? Form.STATE : Form.DIGEST;
+        Form form =
+                format.isEmbedded() ? Form.CLAIM : whole ? Form.DATA : format.isOpenPgp() ? Form.STATE : Form.DIGEST;
         List<FileInput> files = new ArrayList<>();
         long sent = 0;
         for (int i = 0; i < paths.size(); i++) {
             byte[] content = read(paths.get(i), form, hash, publicKey);
             sent += content.length;
-            if (sent > FileInput.MAX_DATA) {
+            if (whole && sent > FileInput.MAX_DATA) {
                 throw new CliException(
                         ExitCode.INVALID,
                         (format.isOpenPgp() ? "clear signatures" : "a set of bare signatures with this key")
@@ -169,19 +219,33 @@ final class FileSet implements AutoCloseable {
 
     /** The token tells approvers the name and the commit of a tag that it gets whole. */
     private boolean isGitTag() {
-        byte[] start = !single ? new byte[0] : DataFiles.read(paths.get(0), in -> in.readNBytes(LONGEST_TAG));
+        byte[] start =
+                !targets.isEmpty() ? new byte[0] : DataFiles.read(paths.get(0), in -> in.readNBytes(LONGEST_TAG));
         return start.length < LONGEST_TAG && Arrays.equals(Arrays.copyOf(start, GIT_TAG.length), GIT_TAG);
     }
 
-    private static byte[] read(Path file, Form form, String hash, byte[] publicKey) {
+    private byte[] read(Path file, Form form, String hash, byte[] publicKey) {
         return DataFiles.read(file, in -> switch (form) {
             case DATA -> in.readNBytes(FileInput.MAX_DATA + 1);
+            case CLAIM -> embedding.orElseThrow().claim(file, Sha2.named(hash)).encode();
             case STATE -> HashState.of(Sha2.named(hash), in).encode();
             case DIGEST ->
                 hash.equals(Scheme.MU)
                         ? MlDsaCheck.mu(in, publicKey)
                         : HashState.of(Sha2.named(hash), in).checksum();
         });
+    }
+
+    /** Reads what a signature covers: the file itself or, if the signature goes inside it, what was built from it. */
+    <T> T readSigned(SignFiles order, int index, DataFiles.Reader<T> reader) {
+        Path file = paths.get(index);
+        return DataFiles.read(
+                file,
+                in -> reader.read(
+                        embedding.isEmpty()
+                                ? in
+                                : new ByteArrayInputStream(
+                                        embedding.get().toBeSigned(file, Sha2.named(order.hash())))));
     }
 
     /** Refuses signatures that would not fit the files as they are now. */
@@ -192,38 +256,29 @@ final class FileSet implements AutoCloseable {
     void requireUnchanged(SignFiles order, byte[] publicKey, int index) {
         FileInput before = order.files().get(index);
         if (!Arrays.equals(before.content(), read(paths.get(index), before.form(), order.hash(), publicKey))) {
-            throw new CliException(
-                    ExitCode.INVALID,
-                    paths.get(index)
-                            + " has changed while the command waited, so no signature was written: sign again");
+            throw changed(paths.get(index));
         }
     }
 
-    /** Writes a signature beside each file, or none. */
-    void write(Invocation invocation, List<byte[]> signatures) {
-        List<Path> written = new ArrayList<>();
-        try {
-            for (byte[] signature : signatures) {
-                Path file = beside(paths.get(written.size()));
-                NewFile.writeBytes(file, false, out -> out.write(signature));
-                written.add(file);
+    static CliException changed(Path file) {
+        return new CliException(
+                ExitCode.INVALID,
+                file + " has changed while the command waited, so no signature was written: sign again");
+    }
+
+    /** Adds each signed file to {@code replacements}, or writes each signature to a new file, which it adds to {@code written}. */
+    void write(SignFiles order, List<byte[]> signatures, Replacements replacements, List<Path> written) {
+        for (int i = 0; i < targets.size(); i++) {
+            byte[] signature = signatures.get(i);
+            if (embedding.isPresent()) {
+                FileClaim claim =
+                        FileClaim.decode(order.files().get(i).content()).orElseThrow();
+                embedding.get().write(replacements, targets.get(i), Sha2.named(order.hash()), claim, signature);
+            } else {
+                NewFile.writeBytes(targets.get(i), false, out -> out.write(signature));
+                written.add(targets.get(i));
             }
-        } catch (CliException e) {
-            written.forEach(FileSet::delete);
-            throw e;
         }
-        invocation
-                .output()
-                .statement(
-                        "Wrote " + written.get(0)
-                                + (written.size() == 1 ? "" : " and " + (written.size() - 1) + " more") + ".",
-                        Map.of(
-                                "signatures",
-                                written.stream().map(Path::toString).toList()));
-    }
-
-    private Path beside(Path file) {
-        return beside(file, format);
     }
 
     static Path beside(Path file, SignatureFormat format) {
@@ -231,7 +286,7 @@ final class FileSet implements AutoCloseable {
         return file.resolveSibling(file.getFileName() + (isText ? ".asc" : ".sig"));
     }
 
-    private static void delete(Path file) {
+    static void delete(Path file) {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {

@@ -24,6 +24,8 @@ public final class KeyCommand implements Noun {
                 new KeyExport(run),
                 new KeyWrap(run),
                 new KeySign(run),
+                new KeySignAll(run),
+                new KeyTimestamp(run),
                 new KeyGpg(run),
                 new KeyVerify(run),
                 new KeyEncrypt(run),

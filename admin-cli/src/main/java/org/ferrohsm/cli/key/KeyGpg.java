@@ -120,7 +120,8 @@ public final class KeyGpg extends Verb {
             List<CertifiedSigner> issuers = CertifiedSigner.among(signers, chosen);
             write(
                     out,
-                    input.sign(signers, chosen, hash, options.signing.isPss()).get(0));
+                    input.join(signers.sign(input.orders(signers, chosen, hash, options.signing.isPss())))
+                            .get(0));
             input.close();
             report(
                     gpg,

@@ -5,17 +5,16 @@ package org.ferrohsm.cli.key;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.ferrohsm.cli.command.DataFiles;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.KeyChoice;
 import org.ferrohsm.cli.command.KeyName;
 import org.ferrohsm.cli.command.Verb;
-import org.ferrohsm.cli.key.SignerChoice.Candidates;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.admin.SignatureFormat;
-import org.ferrohsm.core.openpgp.Sha2;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -53,15 +52,19 @@ public final class KeySign extends Verb {
             names = "--format",
             paramLabel = "FORMAT",
             description =
-                    "bare (default), openpgp (detached), openpgp-binary (without armor), or openpgp-clear (with the text)")
+                    "bare (default), openpgp (detached), openpgp-binary (without armor), openpgp-clear (with the text), or, inside each of --files, authenticode (Windows programs) or jar")
     SignatureFormat format = SignatureFormat.BARE;
 
     @Option(
             names = "--files",
             arity = "1..*",
             paramLabel = "FILE",
-            description = "sign up to 1,000 files with one approval, and write FILE.asc or FILE.sig beside each")
+            description =
+                    "sign up to 1,000 files with one approval, and write FILE.asc or FILE.sig beside each, or the signature into each")
     List<Path> set = new ArrayList<>();
+
+    @Mixin
+    EmbeddingOptions inside = new EmbeddingOptions();
 
     KeySign(Invocation invocation) {
         super(invocation);
@@ -71,11 +74,13 @@ public final class KeySign extends Verb {
     protected ExitCode run() {
         files.requireNewOutput();
         options.requireServerFor(sendsData);
-        if (!format.isOpenPgp() && (!others.isEmpty() || options.publicKeys.size() > 1)) {
+        SigningStep.requireRoomFor(format, 1 + others.size(), options.publicKeys.size());
+        if (format.isEmbedded() && (set.isEmpty() || files.isGiven())) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "only OpenPGP has room for the signatures of several keys: run the command once for each key");
+                    "the format " + format + " puts the signature into the file itself: name the files with --files");
         }
+        Optional<Embedding> embedding = inside.forFormat(format, invocation);
         if (!set.isEmpty() && files.isGiven()) {
             throw new CliException(
                     ExitCode.USAGE, "--files takes neither --in nor --out: it writes a signature beside each file");
@@ -89,37 +94,33 @@ public final class KeySign extends Verb {
             byte[] signature = signPlain();
             files.write(invocation, out -> out.write(signature));
         } else if (set.isEmpty()) {
-            try (FileSet input = FileSet.single(files.in(), format)) {
-                byte[] signature = sign(input).get(0);
-                files.write(invocation, out -> out.write(signature));
-            }
+            byte[] signature = signSingle();
+            files.write(invocation, out -> out.write(signature));
         } else {
-            try (FileSet input = FileSet.of(set, format)) {
-                input.write(invocation, sign(input));
-            }
+            new SigningRun(List.of(step(FileSet.of(set, format, embedding)))).run(invocation, options.keys);
         }
         return ExitCode.OK;
     }
 
     private byte[] signPlain() {
         try (Signers signers = options.open(invocation, sendsData)) {
-            return signers.sign(choose(signers).get(0), files.in());
+            return signers.sign(
+                    SigningStep.choose(signers, List.of(key), options.pins(), false)
+                            .get(0),
+                    files.in());
         }
     }
 
-    private List<byte[]> sign(FileSet input) {
-        try (Signers signers = options.open(invocation, sendsData)) {
-            List<Signer> chosen = choose(signers);
-            Sha2 hash = input.hash(signers, chosen, options.signing.hashOr(""));
-            return input.sign(signers, chosen, hash, options.signing.isPss());
+    private byte[] signSingle() {
+        try (FileSet input = FileSet.single(files.in(), format);
+                Signers signers = options.open(invocation, false)) {
+            return input.join(signers.sign(step(input).orders(signers))).get(0);
         }
     }
 
-    private List<Signer> choose(Signers signers) {
-        SignerChoice choice = new SignerChoice(signers);
-        List<Candidates> names = Stream.concat(Stream.of(key), others.stream().map(KeyChoice::labelled))
-                .map(each -> choice.byLabel(each, format.isOpenPgp()))
+    private SigningStep step(FileSet input) {
+        List<KeyChoice> keys = Stream.concat(Stream.of(key), others.stream().map(KeyChoice::labelled))
                 .toList();
-        return choice.choose(names, options.pins(), format.isOpenPgp());
+        return new SigningStep(input, keys, options.pins(), options.signing.hashOr(""), options.signing.isPss());
     }
 }

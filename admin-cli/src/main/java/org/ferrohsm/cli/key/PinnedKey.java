@@ -54,7 +54,12 @@ record PinnedKey(String name, BiFunction<Signers, List<Signer>, List<Signer>> ma
                         .getPublicKey()
                         .getEncoded()
                 : PemText.content(content, name, "PUBLIC KEY");
-        return of(name, info -> Arrays.equals(pinned, info), "");
+        return of(name, pinned);
+    }
+
+    /** The key with this SubjectPublicKeyInfo. */
+    static PinnedKey of(String name, byte[] publicKey) {
+        return of(name, info -> Arrays.equals(publicKey, info), "");
     }
 
     private static PinnedKey of(String name, Predicate<byte[]> isPinned, String fingerprint) {

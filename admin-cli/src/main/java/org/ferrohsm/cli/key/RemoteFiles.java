@@ -14,7 +14,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.ferrohsm.cli.command.DataFiles;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.remote.Answer;
@@ -30,21 +29,16 @@ import org.ferrohsm.core.openpgp.Sha2;
 /** Signs files with a key of the HTTP service, and believes the answer only if every signature verifies. */
 record RemoteFiles(RemoteSigner remote) {
     /** Sends the call, and returns what waits for its signatures. {@code issuer} is empty for bare ones. */
-    Supplier<List<byte[]>> ask(
-            RemoteApprovals approvals,
-            FileSet files,
-            SignFiles order,
-            Signer signer,
-            byte[] publicKey,
-            Optional<OpenPgpKey> issuer) {
-        remote.requireNotReplaced(signer);
-        Supplier<Answer> answer = approvals.ask(remote.withPurpose(call(order, signer.number()), null));
-        return () -> verified(remote.await(answer, signer.number()), files, order, publicKey, issuer);
+    Supplier<List<byte[]>> ask(RemoteApprovals approvals, Order order, byte[] publicKey, Optional<OpenPgpKey> issuer) {
+        long version = order.signer().number();
+        remote.requireNotReplaced(order.signer());
+        Supplier<Answer> answer = approvals.ask(remote.withPurpose(call(order.call(), version), null));
+        return () -> verified(remote.await(answer, version), order.files(), order.call(), publicKey, issuer);
     }
 
     private List<byte[]> verified(
             Answer answer, FileSet files, SignFiles order, byte[] publicKey, Optional<OpenPgpKey> issuer) {
-        SignatureCheck.Method method = remote.method(publicKey);
+        SignatureCheck.Method method = RemoteSigner.method(publicKey, order.hash(), order.pss());
         List<byte[]> signatures = answer.json()
                 .path("signatures")
                 .valueStream()
@@ -56,8 +50,9 @@ record RemoteFiles(RemoteSigner remote) {
         }
         for (int i = 0; i < signatures.size(); i++) {
             byte[] signature = signatures.get(i);
-            boolean verifies = DataFiles.read(
-                    files.path(i),
+            boolean verifies = files.readSigned(
+                    order,
+                    i,
                     in -> issuer.isPresent()
                             ? verifies(issuer.get(), order, in, signature)
                             : SignatureCheck.verifies(in, method, publicKey, signature));

@@ -154,11 +154,17 @@ record RemoteSigner(
         }
     }
 
-    SignatureCheck.Method method(byte[] publicKey) {
+    private SignatureCheck.Method method(byte[] publicKey) {
+        return method(publicKey, signing.hashOr("sha256"), signing.isPss());
+    }
+
+    /** How a key signs with this hash. A key that has no choice ignores it. */
+    static SignatureCheck.Method method(byte[] publicKey, String hash, boolean pss) {
         KeyType type = PublicKeyType.of(publicKey);
         boolean choosesHash = type == KeyType.RSA || type.ecdsaWidth() > 0;
         return new SignatureCheck.Method(
-                type.toString(), choosesHash ? signing.jwsName(type == KeyType.RSA) : type.defaultSignature());
+                type.toString(),
+                choosesHash ? SigningOptions.jwsName(type == KeyType.RSA, hash, pss) : type.defaultSignature());
     }
 
     private Call call(SignatureCheck.Method method, long version, byte[] input) {

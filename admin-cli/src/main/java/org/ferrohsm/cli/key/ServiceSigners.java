@@ -25,7 +25,6 @@ import org.ferrohsm.cli.pki.PublicKeyType;
 import org.ferrohsm.cli.remote.Answer;
 import org.ferrohsm.cli.remote.AuthenticatedClient;
 import org.ferrohsm.cli.remote.Call;
-import org.ferrohsm.core.admin.KeyAction.SignFiles;
 import org.ferrohsm.core.admin.KeyType;
 import org.ferrohsm.core.openpgp.OpenPgpCertificate;
 import org.ferrohsm.core.openpgp.OpenPgpKey;
@@ -141,21 +140,18 @@ final class ServiceSigners implements Signers {
     }
 
     @Override
-    public List<List<byte[]>> sign(FileSet files, Map<Signer, SignFiles> orders) {
-        Map<Signer, Optional<OpenPgpKey>> issuers = new HashMap<>();
-        for (Signer signer : orders.keySet()) {
-            issuers.put(signer, files.format().isOpenPgp() ? Optional.of(issuer(signer)) : Optional.empty());
-        }
+    public List<List<byte[]>> sign(List<Order> orders) {
+        List<Optional<OpenPgpKey>> issuers = orders.stream()
+                .map(order -> order.call().format().isOpenPgp()
+                        ? Optional.of(issuer(order.signer()))
+                        : Optional.<OpenPgpKey>empty())
+                .toList();
         try (RemoteApprovals approvals = new RemoteApprovals(invocation, client)) {
             List<Supplier<List<byte[]>>> results = new ArrayList<>();
-            orders.forEach((signer, order) -> results.add(new RemoteFiles(remote(signer.label()))
-                    .ask(
-                            approvals,
-                            files,
-                            order,
-                            signer,
-                            publicKey(signer),
-                            issuers.getOrDefault(signer, Optional.empty()))));
+            for (Order order : orders) {
+                results.add(new RemoteFiles(remote(order.signer().label()))
+                        .ask(approvals, order, publicKey(order.signer()), issuers.get(results.size())));
+            }
             return results.stream().map(Supplier::get).toList();
         }
     }

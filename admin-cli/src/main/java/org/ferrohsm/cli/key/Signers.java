@@ -4,10 +4,8 @@ package org.ferrohsm.cli.key;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.ferrohsm.cli.command.KeyChoice;
-import org.ferrohsm.core.admin.KeyAction.SignFiles;
 import org.ferrohsm.core.admin.KeyType;
 import org.ferrohsm.core.openpgp.OpenPgpCertificate;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +30,8 @@ interface Signers extends AutoCloseable {
     /** A bare signature of a file or, for null, of the standard input. */
     byte[] sign(Signer signer, @Nullable Path file);
 
-    /** Each signer's signatures, in the order of the map. It opens all requests before it waits, so that approvers find them together. */
-    List<List<byte[]>> sign(FileSet files, Map<Signer, SignFiles> orders);
+    /** The signatures for each order. It opens all requests before it waits, so that approvers find them together. */
+    List<List<byte[]>> sign(List<Order> orders);
 
     @Override
     void close();

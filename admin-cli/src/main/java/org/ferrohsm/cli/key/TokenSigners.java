@@ -120,16 +120,17 @@ final class TokenSigners implements Signers {
     }
 
     @Override
-    public List<List<byte[]>> sign(FileSet files, Map<Signer, SignFiles> orders) {
+    public List<List<byte[]>> sign(List<Order> orders) {
         List<Supplier<List<byte[]>>> calls = new ArrayList<>();
-        orders.forEach((signer, order) -> {
-            requireOwn(signer);
+        for (Order order : orders) {
+            requireOwn(order.signer());
+            SignFiles call = order.call();
             calls.add(() -> named.signFiles(
-                    session.handle(), signer.id(), order.format(), order.hash(), order.pss(), order.files()));
-        });
+                    session.handle(), order.signer().id(), call.format(), call.hash(), call.pss(), call.files()));
+        }
         List<List<byte[]>> signatures = invocation.approvals().repeatAll(calls);
         if (invocation.approvals().isWanted()) {
-            orders.forEach((signer, order) -> files.requireUnchanged(order, publicKey(signer)));
+            orders.forEach(order -> order.files().requireUnchanged(order.call(), publicKey(order.signer())));
         }
         return signatures;
     }

@@ -166,6 +166,26 @@ final class ComparisonCases {
                         false,
                         two,
                         Map.of("dist/app.tar", "harmless", "dist/.x/app.tar", "backdoor", "dist/notes", "text")),
+                set(
+                        "an apt repository, whose components have namesakes",
+                        true,
+                        Map.of("dists/stable/Release", "suite"),
+                        Map.of("dists/stable/Release", "suite", "dists/stable/main/binary-amd64/Release", "part")),
+                set(
+                        "a namesake at another path than the requested one",
+                        false,
+                        Map.of("dists/stable/Release", "part"),
+                        Map.of("dists/stable/Release", "suite", "dists/stable/main/binary-amd64/Release", "part")),
+                set(
+                        "a hidden folder that ends like the requested path",
+                        false,
+                        Map.of("dist/app", "backdoor"),
+                        Map.of("mine/app", "harmless", "mine/.x/dist/app", "backdoor")),
+                set(
+                        "two swapped files of one name",
+                        false,
+                        twins,
+                        Map.of("dist/linux/app", "two", "dist/mac/app", "one")),
                 set("two files of one name", true, twins, Map.of("dist/linux/app", "one", "dist/mac/app", "two")),
                 set(
                         "a namesake that only checksums have",

@@ -14,10 +14,11 @@ final class CallFormat {
     static final long THIRD = 3;
     static final long FOURTH = 4;
     static final long FIFTH = 5;
+    static final long SIXTH = 6;
 
     private CallFormat() {}
 
     static <T> EntryCodec<T> codec(Function<T, RecordFields> encoder, Function<RecordFields, T> decoder) {
-        return RowFields.codec(FIFTH, encoder, decoder);
+        return RowFields.codec(SIXTH, encoder, decoder);
     }
 }

@@ -61,6 +61,13 @@ final class FileCalls {
         return name.equals(SignFiles.RESULT) || name.equals(CertifyOpenPgp.RESULT);
     }
 
+    /** Whether an encoded call is for signatures that go inside the files. A call that has lost its data is not. */
+    static boolean isEmbedded(String kind, byte[] encoded) {
+        return encoded.length > 0
+                && decode(kind, encoded) instanceof SignFiles order
+                && order.format().isEmbedded();
+    }
+
     static byte[] encode(KeyAction action) {
         if (action instanceof CertifyOpenPgp order) {
             return SignFiles.pack(List.of(bytes(order.userId()), order.imported(), bytes(order.replace())));

@@ -310,7 +310,7 @@ public final class KeyCallCodec {
     /** The lowest format that can hold a call. A release that does not know all of it would make another. */
     static long format(KeyCall call) {
         if (isForFiles(call)) {
-            return CallFormat.FIFTH;
+            return FileCalls.isEmbedded(text(call.extra()), call.data()) ? CallFormat.SIXTH : CallFormat.FIFTH;
         }
         boolean transfers = call.operation() == Right.WRAP || call.operation() == Right.UNWRAP;
         if (List.of(Right.DERIVE, Right.DECAPSULATE, Right.SUSPEND).contains(call.operation())

@@ -130,7 +130,7 @@ record StoredCall(
 
     private long format() {
         if (result.filter(outcome -> FileCalls.isKind(outcome.algorithm())).isPresent()) {
-            return CallFormat.FIFTH;
+            return Math.max(CallFormat.FIFTH, KeyCallCodec.format(call));
         }
         return Math.max(
                 KeyCallCodec.format(call),

@@ -8,6 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayOutputStream;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -25,10 +26,12 @@ import org.ferrohsm.core.admin.FileInput.Form;
 import org.ferrohsm.core.admin.KeyAction.SignFiles;
 import org.ferrohsm.core.admin.KeyType;
 import org.ferrohsm.core.admin.SignatureFormat;
+import org.ferrohsm.core.admin.SignedData;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.Batch;
 import org.ferrohsm.core.governance.KeyWording;
+import org.ferrohsm.core.governance.approval.FileClaim;
 import org.ferrohsm.core.governance.approval.FileList;
 import org.ferrohsm.core.governance.policy.SignedFormat;
 import org.ferrohsm.core.openpgp.ClearText;
@@ -43,6 +46,7 @@ import org.ferrohsm.core.text.Printable;
 import org.ferrohsm.crypto.engine.RunningCall;
 import org.ferrohsm.crypto.mechanism.family.ExternalMu;
 import org.ferrohsm.crypto.object.HsmObject;
+import org.jspecify.annotations.Nullable;
 
 /** Signs files. What approvers check and what the key signs are computed here, from the same input. */
 public record FileSigner(BatchSigning signing, OpenPgpCertificates certificates, Clock clock) {
@@ -65,7 +69,9 @@ public record FileSigner(BatchSigning signing, OpenPgpCertificates certificates,
         Optional<byte[]> keyHash = method.byMu()
                 ? Optional.of(ExternalMu.keyHash(key.attributes().bytes(Cka.CKA_PUBLIC_KEY_INFO)))
                 : Optional.empty();
+        Map<String, FileClaim> claims = claims(order);
         List<Job> jobs = order.files().stream()
+                .map(file -> digestOf(file, claims))
                 .map(file -> issuer.isPresent()
                         ? openPgp(file, method, order.format(), issuer.get().key(), now)
                         : keyHash.isPresent() ? byMu(file, keyHash.get()) : bare(file, method))
@@ -74,26 +80,22 @@ public record FileSigner(BatchSigning signing, OpenPgpCertificates certificates,
                 .mapToObj(i -> new ListedFile(
                         order.files().get(i).name(), HexFormat.of().formatHex(jobs.get(i).checksum)))
                 .toList();
-        byte[] text = FileList.encode(new RequestedFiles(
-                order.format(),
-                order.hash(),
-                issuer.map(each -> each.primary().fingerprint())
-                        .or(() -> keyHash.map(HexFormat.of()::formatHex))
-                        .orElse(""),
-                listed));
+        byte[] text = FileList.encode(
+                new RequestedFiles(
+                        order.format(),
+                        order.hash(),
+                        issuer.map(each -> each.primary().fingerprint())
+                                .or(() -> keyHash.map(HexFormat.of()::formatHex))
+                                .orElse(""),
+                        listed),
+                claims);
         Batch batch = new Batch(
                 description(order, key),
                 FileList.parameters(),
                 FileList.digest(text),
                 text,
                 listed.stream()
-                        .map(file -> Map.of(
-                                "file",
-                                file.name(),
-                                order.hash(),
-                                file.checksum(),
-                                "format",
-                                order.format().toString()))
+                        .map(file -> details(order, file, claims.get(file.name())))
                         .toList(),
                 false);
         List<byte[]> signatures = signing.sign(
@@ -106,6 +108,50 @@ public record FileSigner(BatchSigning signing, OpenPgpCertificates certificates,
         return IntStream.range(0, jobs.size())
                 .mapToObj(i -> jobs.get(i).output.apply(signatures.get(i)))
                 .toList();
+    }
+
+    /** The claim for each name. A format whose signature goes inside the file takes only claims, and no other takes any. */
+    private static Map<String, FileClaim> claims(SignFiles order) {
+        Map<String, FileClaim> claims = new HashMap<>();
+        for (FileInput file : order.files()) {
+            if ((file.form() == Form.CLAIM) != order.format().isEmbedded()) {
+                throw Fault.MECHANISM_INVALID.because("the format " + order.format()
+                        + (order.format().isEmbedded() ? " needs a" : " takes no") + " claim for " + quoted(file));
+            }
+            if (file.form() == Form.CLAIM) {
+                claims.put(
+                        file.name(),
+                        FileClaim.decode(file.content())
+                                .orElseThrow(() -> Fault.DATA_INVALID.because(
+                                        "the claim for " + quoted(file) + " is malformed: " + FileClaim.LIMITS)));
+            }
+        }
+        return claims;
+    }
+
+    /** The digest in a file's claim, which is signed like any other digest. A file without a claim stays as it is. */
+    private static FileInput digestOf(FileInput file, Map<String, FileClaim> claims) {
+        FileClaim claim = claims.get(file.name());
+        return claim == null
+                ? file
+                : new FileInput(file.name(), Form.DIGEST, HexFormat.of().parseHex(claim.digest()));
+    }
+
+    /** What the log says about the signature of a file. */
+    private static Map<String, String> details(SignFiles order, ListedFile file, @Nullable FileClaim claim) {
+        Map<String, String> details = new HashMap<>(Map.of(
+                "file",
+                file.name(),
+                order.hash(),
+                file.checksum(),
+                "format",
+                order.format().toString()));
+        if (claim != null) {
+            details.putAll(Map.of(
+                    SignedData.CLAIMED, claim.checksum(), "description", claim.description(), "address", claim.url()));
+            details.values().removeIf(String::isEmpty);
+        }
+        return details;
     }
 
     private static void requireWithinLimits(List<FileInput> files) {
@@ -195,6 +241,8 @@ public record FileSigner(BatchSigning signing, OpenPgpCertificates certificates,
                     case BARE -> "";
                     case OPENPGP, OPENPGP_BINARY -> " (OpenPGP)";
                     case OPENPGP_CLEAR -> " (OpenPGP, clear)";
+                    case AUTHENTICODE -> " (said to be for Authenticode)";
+                    case JAR -> " (said to be for a jar)";
                 };
         if (files.size() > 1) {
             return String.format(Locale.ENGLISH, "sign %,d files", files.size()) + how;

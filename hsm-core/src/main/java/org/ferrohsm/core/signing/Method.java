@@ -3,8 +3,10 @@
 package org.ferrohsm.core.signing;
 
 import java.nio.ByteBuffer;
+import java.util.Set;
 import org.ferrohsm.core.admin.KeyAction.SignFiles;
 import org.ferrohsm.core.admin.KeyType;
+import org.ferrohsm.core.admin.SignatureFormat;
 import org.ferrohsm.core.attribute.DerSignature;
 import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.ck.Ckg;
@@ -21,6 +23,9 @@ import org.ferrohsm.core.openpgp.Sha2;
  * @param byMu whether ML-DSA gets an external mu instead of the message. Then {@code hash} plays no part
  */
 public record Method(KeyType type, Sha2 hash, boolean pss, boolean byMu) {
+    /** The types whose signatures verifiers accept inside a program or a jar. */
+    private static final Set<KeyType> EMBEDDED = Set.of(KeyType.RSA, KeyType.P256, KeyType.P384, KeyType.P521);
+
     /** Refuses what the key cannot do. */
     public static Method of(KeyType type, SignFiles order) {
         if (order.byMu() && type.keyType() != Ckk.CKK_ML_DSA) {
@@ -28,7 +33,11 @@ public record Method(KeyType type, Sha2 hash, boolean pss, boolean byMu) {
         }
         Method method =
                 new Method(type, order.byMu() ? Sha2.SHA256 : Sha2.named(order.hash()), order.pss(), order.byMu());
-        if (order.pss() && (type != KeyType.RSA || order.format().isOpenPgp())) {
+        if (order.format().isEmbedded() && !EMBEDDED.contains(type)) {
+            throw Fault.KEY_TYPE_INCONSISTENT.because(
+                    "the format " + order.format() + " needs a key of type rsa, ec:P-256, ec:P-384 or ec:P-521");
+        }
+        if (order.pss() && (type != KeyType.RSA || order.format() != SignatureFormat.BARE)) {
             throw Fault.MECHANISM_INVALID.because("PSS is only for bare signatures with an RSA key");
         }
         Sha2 shortest = order.format().isOpenPgp() ? forOpenPgp(type).hash : Sha2.SHA256;

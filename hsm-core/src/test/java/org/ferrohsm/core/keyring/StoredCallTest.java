@@ -185,6 +185,18 @@ class StoredCallTest {
     }
 
     @Test
+    void a_call_for_a_jar_has_version_6_so_that_an_older_node_refuses_it() {
+        SignFiles order = new SignFiles(
+                SignatureFormat.JAR, "sha256", false, List.of(new FileInput("a", FileInput.Form.CLAIM, DATA)));
+        String row =
+                HEX.formatHex(StoredCall.of(KEY, KeyRequest.of("orders", order)).encode());
+
+        assertEquals("0106", row.substring(2, 6));
+        assertEquals(
+                row, HEX.formatHex(StoredCall.of(KEY, decode(row).request()).encode()));
+    }
+
+    @Test
     void every_action_has_a_golden_row() {
         assertEquals(
                 Set.of(KeyAction.class.getPermittedSubclasses()),

@@ -101,7 +101,7 @@ public interface ClientKeyOperations {
     /** A version's OpenPGP certificate in ASCII armor, if it has one. Version 0 is the newest. */
     Optional<String> openPgpCertificate(String credential, String label, long version);
 
-    /** A file of a request, with its checksum in hexadecimal. */
+    /** A file of a request, with its checksum in hexadecimal or, if the signature goes inside it, the digest that is signed. */
     record ListedFile(String name, String checksum) {}
 
     /**

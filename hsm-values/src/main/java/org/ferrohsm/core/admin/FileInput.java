@@ -21,6 +21,8 @@ public record FileInput(String name, Form form, byte[] content) {
         /** Its hash before the padding. */
         STATE,
         /** The file itself. */
-        DATA
+        DATA,
+        /** For a signature that goes inside the file: the digest to sign, and what the caller says about it. */
+        CLAIM
     }
 }

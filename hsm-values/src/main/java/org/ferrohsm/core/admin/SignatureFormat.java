@@ -15,7 +15,11 @@ public enum SignatureFormat {
     /** Detached, without armor. */
     OPENPGP_BINARY,
     /** The text, followed by its signature. */
-    OPENPGP_CLEAR;
+    OPENPGP_CLEAR,
+    /** Inside a Windows program. */
+    AUTHENTICODE,
+    /** Inside a jar. */
+    JAR;
 
     public static Optional<SignatureFormat> named(String name) {
         return Arrays.stream(values())
@@ -24,7 +28,12 @@ public enum SignatureFormat {
     }
 
     public boolean isOpenPgp() {
-        return this != BARE;
+        return this != BARE && !isEmbedded();
+    }
+
+    /** Whether the signature goes inside the file. The caller builds what is signed, and the token signs only its digest. */
+    public boolean isEmbedded() {
+        return this == AUTHENTICODE || this == JAR;
     }
 
     @Override

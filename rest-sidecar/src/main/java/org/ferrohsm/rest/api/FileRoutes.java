@@ -65,7 +65,8 @@ public record FileRoutes(KeyCalls calls) {
                 return new FileInput(fields.text("name"), form, fields.bytes(field));
             }
         }
-        throw Problem.invalid("a file must have \"name\" and exactly one of \"digest\", \"state\" and \"data\"");
+        throw Problem.invalid(
+                "a file must have \"name\" and exactly one of \"digest\", \"state\", \"data\" and \"claim\"");
     }
 
     private Reply certify(Exchange call) {

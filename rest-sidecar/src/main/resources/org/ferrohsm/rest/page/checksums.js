@@ -11,8 +11,9 @@ import { muOf } from './mu.js';
  * @typedef {{ name: string, checksum: string }} Item
  * @typedef {{ hash: string, format?: string, tr?: string, mechanism: string, items: Item[] }} FileList
  *   with `tr`, the hash of an ML-DSA key, each checksum is a file's mu
- * @typedef {{ file: File, isInFolder: boolean }} Given
- * @typedef {{ kind: 'picked' | 'in folder' | 'listed', source?: File, name: string, checksums: string[], objection?: string }} Known
+ * @typedef {{ file: File, isInFolder: boolean, path?: string }} Given
+ *   `path` is that of a file in a folder, and begins with the folder's name
+ * @typedef {{ kind: 'picked' | 'in folder' | 'listed', source?: File, path?: string, name: string, checksums: string[], objection?: string }} Known
  *   something that the approver has: a file, or the lines for one name in a file of checksums
  * @typedef {'matches' | 'differs' | 'missing' | 'unsafe'} Result
  */
@@ -81,10 +82,10 @@ export async function checksumsOf(list, given) {
   const names = new Set(list.items.map(item => lastSegment(item.name)));
   /** @type {Known[][]} */
   const known = [];
-  for (const { file, isInFolder } of given.filter(each => !each.isInFolder || names.has(each.file.name))) {
+  for (const { file, isInFolder, path } of given.filter(each => !each.isInFolder || names.has(each.file.name))) {
     const bytes = new Uint8Array(list.tr ? new ArrayBuffer(0) : await contentOf(file));
     const checksums = [toHex(list.tr ? await muOf(fromHex(list.tr), file) : await crypto.subtle.digest(hashName(list), bytes))];
-    known.push([{ kind: isInFolder ? 'in folder' : 'picked', source: file, name: file.name, checksums, objection: objectionInSet(await endsOf(file), list) }]);
+    known.push([{ kind: isInFolder ? 'in folder' : 'picked', source: file, path, name: file.name, checksums, objection: objectionInSet(await endsOf(file), list) }]);
     if (!isInFolder && !list.tr) known.push(listedIn(list, bytes).map(each => ({ ...each, source: file })));
   }
   return known.flat();
@@ -95,6 +96,18 @@ export async function checksumsOf(list, given) {
  * @param {Item} item
  */
 export const fits = ({ kind, name, checksums }, item) => checksums.includes(item.checksum) && (kind === 'picked' || !name || name === lastSegment(item.name));
+
+/**
+ * All that the approver has, but of a folder that has a file at the item's path, only that file.
+ * @param {Item} item
+ * @param {Known[]} known
+ */
+function relevantTo(item, known) {
+  const folderOf = (/** @type {Known} */ { path }) => path?.slice(0, path.indexOf('/'));
+  const isAt = (/** @type {Known} */ { path }) => path !== undefined && `/${item.name.replaceAll('\\', '/')}`.endsWith(path.slice(path.indexOf('/')));
+  const exact = new Set(known.filter(isAt).map(folderOf));
+  return known.filter(each => !exact.has(folderOf(each)) || isAt(each));
+}
 
 /**
  * The result for each item, in the list's order. One witness for a file is not enough if another contradicts it.
@@ -108,12 +121,13 @@ export function compare({ items }, known) {
   const hasStray = known.some(each => each.kind === 'picked' && !lists.has(each.source) && !items.some(item => fits(each, item)));
   return items.map(item => {
     const name = lastSegment(item.name);
-    const namesakes = known.filter(each => each.name === name);
+    const relevant = relevantTo(item, known);
+    const namesakes = relevant.filter(each => each.name === name);
     const files = namesakes.filter(each => each.kind !== 'listed');
     const wanted = items.filter(each => lastSegment(each.name) === name);
     const isContradicted = namesakes.some(each => !wanted.some(other => fits(each, other)));
     if (isContradicted || (files.length > 0 && !files.some(each => fits(each, item)))) return 'differs';
-    const witnesses = known.filter(each => fits(each, item) && !(hasStray && each.kind === 'listed'));
+    const witnesses = relevant.filter(each => fits(each, item) && !(hasStray && each.kind === 'listed'));
     if (witnesses.length === 0) return 'missing';
     return witnesses.some(each => each.objection) ? 'unsafe' : 'matches';
   });
@@ -121,12 +135,16 @@ export function compare({ items }, known) {
 
 /**
  * @param {FileSystemEntry} entry
- * @returns {Promise<File[]>}
+ * @returns {Promise<Given[]>}
  */
 async function filesBelow(entry) {
-  if (entry.isFile) return [await new Promise((resolve, reject) => { /** @type {FileSystemFileEntry} */ (entry).file(resolve, reject); })];
+  if (entry.isFile) {
+    /** @type {File} */
+    const file = await new Promise((resolve, reject) => { /** @type {FileSystemFileEntry} */ (entry).file(resolve, reject); });
+    return [{ file, isInFolder: true, path: entry.fullPath.slice(1) }];
+  }
   const reader = /** @type {FileSystemDirectoryEntry} */ (entry).createReader();
-  /** @type {File[][]} */
+  /** @type {Given[][]} */
   const found = [];
   for (;;) {
     /** @type {FileSystemEntry[]} */
@@ -143,6 +161,6 @@ async function filesBelow(entry) {
  */
 export const dropped = transfer => Promise.all(Array.from(transfer.items).map(async item => {
   const [entry, file] = [item.webkitGetAsEntry(), item.getAsFile()];
-  if (entry?.isDirectory) return (await filesBelow(entry)).map(each => ({ file: each, isInFolder: true }));
+  if (entry?.isDirectory) return filesBelow(entry);
   return file ? [{ file, isInFolder: false }] : [];
 })).then(parts => parts.flat());

@@ -41,8 +41,8 @@ export function fileCheck(request, last) {
   const showMismatch = (what, isExcusable, why) => fill(outcome,
     note('failed', '✗ The data does not match ', what, '. ', why ? `${why} ` : '', 'Approve stays off until it does: choose the right file, ask the requester, or deny.'),
     isExcusable && h('details.fine', h('summary', 'A program such as gpg may be the reason'),
-      h('p', 'gpg, and the signers of CMS, Authenticode and jars, sign more than the file, so their data never matches it. ',
-        'If the requester confirms that they used one, you can only take their word.'),
+      h('p', 'gpg, and the signers of CMS, Authenticode and jars, sign more than the file, so their data never matches it here. ',
+        'For jsign and cosign, the command ferrohsm approval can compare it. For the others, you can only take the requester’s word.'),
       h('button.small', { onclick: excuse }, 'Decide without comparing')));
 
   /**

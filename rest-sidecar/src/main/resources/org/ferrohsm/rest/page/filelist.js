@@ -3,7 +3,7 @@
 // The files that a request signs, and the controls that compare them with the approver's own.
 
 import { checksumsIn, checksumsOf, compare, dropped, fits, hashName } from './checksums.js';
-import { badge, fill, grouped, h, note, quoted, section } from './dom.js';
+import { badge, command, fill, grouped, h, note, quoted, section } from './dom.js';
 import { checksumBlock, count } from './words.js';
 
 /**
@@ -21,7 +21,7 @@ const FORMATS = { openpgp: 'A detached OpenPGP signature', 'openpgp-binary': 'A 
 /** @param {{ item: Item, result?: Result }} row */
 const fileRow = ({ item, result }) => h('li',
   h('div', quoted(item.name, Infinity), result && badge(RESULTS[result][0], RESULTS[result][1])),
-  checksumBlock(item.checksum));
+  item.checksum !== '' && checksumBlock(item.checksum));
 
 /**
  * The first few rows, with what does not match at the top.
@@ -84,7 +84,7 @@ function controls(report, list) {
     if (chosen.length === 0) return;
     const source = input === folder ? ['the folder ', quoted(chosen[0].webkitRelativePath.split('/')[0], 60)]
       : chosen.length === 1 ? quoted(chosen[0].name, 60) : 'the files that you chose';
-    report(checksumsOf(list, chosen.map(file => ({ file, isInFolder: input === folder }))), source);
+    report(checksumsOf(list, chosen.map(file => ({ file, isInFolder: input === folder, path: file.webkitRelativePath || undefined }))), source);
     // Otherwise the same choice could not be made again, after a file has been mended.
     input.value = '';
   }
@@ -105,11 +105,23 @@ function controls(report, list) {
 }
 
 /**
+ * The section for programs or jars. Their signature covers a structure that only the command builds, so the page compares nothing.
+ * @param {Files} list
+ */
+const embeddedList = list => section(`${count(list.items.length, 'file')} to sign`,
+  note('pending', `This page cannot compare ${list.format === 'jar' ? 'jars' : 'Windows programs'}. `,
+    'This command compares your own unsigned copies, shows what else each signature says, and then votes:'),
+  command(`ferrohsm approval approve '${location.href}' --key YOUR.key --file FOLDER`),
+  rows(list.items.map(({ name }) => ({ name, checksum: '' })), []),
+  h('p.quiet.fine', 'The names and the format are the requester’s own words.'));
+
+/**
  * The section for a list of files. Each comparison stands alone, so that the verdict is always about what it names.
  * @param {Files} list
  * @param {Comparison} last
  */
 export function fileList(list, last) {
+  if (list.format === 'authenticode' || list.format === 'jar') return embeddedList(list);
   const outcome = h('div', last.mismatch() && note('failed', '✗ What you compared earlier does not match. ',
     'Approve stays off until a comparison matches every file: compare again, ask the requester, or deny.'));
   const table = h('div', rows(list.items, []));

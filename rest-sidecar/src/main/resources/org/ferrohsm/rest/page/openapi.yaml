@@ -2088,7 +2088,7 @@ components:
       additionalProperties: false
       required: [files]
       properties:
-        format: {type: string, enum: [bare, openpgp, openpgp-binary, openpgp-clear], default: bare}
+        format: {type: string, enum: [bare, openpgp, openpgp-binary, openpgp-clear, authenticode, jar], default: bare}
         hash: {type: string, enum: [sha256, sha384, sha512, mu], default: sha256, description: "OpenPGP needs at least sha384 for P-384, and sha512 for P-521. Only ML-DSA takes mu."}
         pss: {type: boolean, description: "RSA-PSS, for bare signatures."}
         files: {type: array, minItems: 1, maxItems: 1000, items: {$ref: '#/components/schemas/FileInput'}}
@@ -2106,6 +2106,7 @@ components:
         digest: {type: string, format: byte, description: "The file's checksum, for a bare signature with an RSA or EC key; or its mu, for ML-DSA."}
         state: {type: string, format: byte, description: "The file's hash before its padding (docs/spec/signed-files.md), for a detached OpenPGP signature."}
         data: {type: string, format: byte, description: "The file itself, for any format and key. At most 2 MiB in one call."}
+        claim: {type: string, format: byte, description: "For authenticode and jar, which take nothing else: the digest to sign, and what it was built from (docs/spec/signed-files.md)."}
     OpenPgpInput:
       type: object
       description: Either `userId` or `certificate`. An empty one counts as absent.
@@ -2123,7 +2124,7 @@ components:
       type: object
       required: [items]
       properties:
-        format: {type: string, enum: [bare, openpgp, openpgp-binary, openpgp-clear]}
+        format: {type: string, enum: [bare, openpgp, openpgp-binary, openpgp-clear, authenticode, jar], description: "For authenticode and jar, each checksum is the digest that is signed, and not that of the file."}
         hash: {type: string, enum: [sha256, sha384, sha512, mu]}
         tr: {type: string, description: "With the hash mu: that of the ML-DSA public key, in hexadecimal."}
         fingerprint: {type: string, description: "That of the OpenPGP certificate."}

@@ -6,11 +6,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ferrohsm.core.admin.ClientKeyOperations.ListedFile;
 import org.ferrohsm.core.admin.ClientKeyOperations.RequestedFiles;
 import org.ferrohsm.core.admin.SignatureFormat;
@@ -21,9 +25,11 @@ import org.ferrohsm.core.fault.HsmException;
 public final class FileList {
     private static final String PURPOSE = "ferrohsm-approval-files-v1";
     private static final Pattern HEADER =
-            Pattern.compile("ferrohsm-files 1 ([a-z-]+) (sha256|sha384|sha512)(?: ([0-9A-F]{40}))?");
+            Pattern.compile("ferrohsm-files 1 (bare|openpgp[a-z-]*) (sha256|sha384|sha512)(?: ([0-9A-F]{40}))?");
     private static final Pattern MU_HEADER = Pattern.compile("ferrohsm-files 2 (bare) (mu) ([0-9a-f]{128})");
-    private static final Pattern LINE = Pattern.compile("([0-9a-f]{64,128})  ([^\n]+)");
+    private static final Pattern CLAIMS_HEADER =
+            Pattern.compile("ferrohsm-files 3 (authenticode|jar) (sha256|sha384|sha512)()");
+    private static final Pattern LINE = Pattern.compile("([0-9a-f]{64,128})  ([^\n\t]+)(\t[^\n]+)?");
 
     private FileList() {}
 
@@ -42,12 +48,22 @@ public final class FileList {
 
     /** The encoding, which is equal for any order of the files. */
     public static byte[] encode(RequestedFiles list) {
-        String header = ("ferrohsm-files " + (list.byMu() ? 2 : 1) + " " + list.format() + " " + list.hash() + " "
+        return encode(list, Map.of());
+    }
+
+    /** The same for any format. If the signatures go inside the files, {@code claims} has an entry for each name. */
+    public static byte[] encode(RequestedFiles list, Map<String, FileClaim> claims) {
+        int version = list.format().isEmbedded() ? 3 : list.byMu() ? 2 : 1;
+        String header = ("ferrohsm-files " + version + " " + list.format() + " " + list.hash() + " "
                         + list.fingerprint())
                 .strip();
         return list.files().stream()
                 .sorted(Comparator.comparing(file -> file.name().getBytes(UTF_8), Arrays::compareUnsigned))
-                .map(file -> file.checksum() + "  " + file.name() + "\n")
+                .map(file -> file.checksum() + "  " + file.name()
+                        + Optional.ofNullable(claims.get(file.name()))
+                                .map(claim -> "\t" + claim.checksum() + "\t" + claim.description() + "\t" + claim.url())
+                                .orElse("")
+                        + "\n")
                 .collect(Collectors.joining("", header + "\n", ""))
                 .getBytes(UTF_8);
     }
@@ -67,20 +83,43 @@ public final class FileList {
         if (lines.size() < 2) {
             throw unknown();
         }
-        Matcher header = parts(MU_HEADER.matcher(lines.get(0)).matches() ? MU_HEADER : HEADER, lines.get(0));
-        return new RequestedFiles(
+        Matcher header = Stream.of(HEADER, MU_HEADER, CLAIMS_HEADER)
+                .map(form -> form.matcher(lines.get(0)))
+                .filter(Matcher::matches)
+                .findFirst()
+                .orElseThrow(FileList::unknown);
+        RequestedFiles list = new RequestedFiles(
                 SignatureFormat.named(header.group(1)).orElseThrow(FileList::unknown),
                 header.group(2),
                 Objects.toString(header.group(3), ""),
                 lines.stream()
                         .skip(1)
-                        .map(line -> parts(LINE, line))
+                        .map(FileList::parts)
                         .map(line -> new ListedFile(line.group(2), line.group(1)))
                         .toList());
+        if (claims(text).size() != (list.format().isEmbedded() ? list.files().size() : 0)) {
+            throw unknown();
+        }
+        return list;
     }
 
-    private static Matcher parts(Pattern form, String line) {
-        Matcher parts = form.matcher(line);
+    /** The claim for each name in a list that {@link #of} has accepted. Empty unless the signatures go inside the files. */
+    public static Map<String, FileClaim> claims(byte[] text) {
+        Map<String, FileClaim> claims = new HashMap<>();
+        new String(text, UTF_8)
+                .lines()
+                .skip(1)
+                .map(FileList::parts)
+                .filter(line -> line.group(3) != null)
+                .forEach(line -> claims.put(
+                        line.group(2),
+                        FileClaim.decode((line.group(1) + line.group(3)).getBytes(UTF_8))
+                                .orElseThrow(FileList::unknown)));
+        return claims;
+    }
+
+    private static Matcher parts(String line) {
+        Matcher parts = LINE.matcher(line);
         if (!parts.matches()) {
             throw unknown();
         }

@@ -6,10 +6,12 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.core.admin.ClientKeyOperations.RequestedFiles;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.governance.approval.FileClaim;
 import org.ferrohsm.core.governance.approval.FileList;
 import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
@@ -41,6 +43,11 @@ public record RequestFile(Request request, Optional<byte[]> text) {
     /** Empty unless the request is about a list of files, and that came with it. */
     public Optional<RequestedFiles> files() {
         return text.filter(list -> FileList.isSubjectOf(request)).map(list -> FileList.of(request, list));
+    }
+
+    /** What the requester says about each of {@link #files}, by its name. Empty unless the signatures go inside the files. */
+    public Map<String, FileClaim> claims() {
+        return files().isPresent() ? FileList.claims(text.orElseThrow()) : Map.of();
     }
 
     public String write() {

@@ -1,0 +1,36 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.key;
+
+import java.nio.file.Path;
+import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.Verb;
+import org.ferrohsm.cli.output.ExitCode;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code key sign-all}. */
+@Command(
+        name = "sign-all",
+        description = {
+            "signs a release with several keys and formats, which approvers decide in one sitting",
+            "It opens all requests before it waits, and writes all signatures or none."
+        })
+public final class KeySignAll extends Verb {
+    @Parameters(paramLabel = "FILE", description = "the signing file, in JSON: the keys, formats and files")
+    Path file = Path.of("");
+
+    @Mixin
+    KeySource keys = new KeySource();
+
+    KeySignAll(Invocation invocation) {
+        super(invocation);
+    }
+
+    @Override
+    protected ExitCode run() {
+        new SigningRun(SigningFile.read(file, invocation)).run(invocation, keys);
+        return ExitCode.OK;
+    }
+}
