@@ -71,6 +71,7 @@ class PersonTasksTest extends EverydayFixture {
     void groups_in_a_policy_of_version_2_admit_nobody_and_apply_says_so() throws IOException {
         writeSetup("--signs files,git");
         edit("policy.json", "\"ferrohsm-policy\": 3", "\"ferrohsm-policy\": 2");
+        edit("policy.json", ", \"same-signature\": \"again\"", "");
         setUp();
 
         assertEquals(8, asks(ownPin("ann", false)));

@@ -60,8 +60,8 @@ public final class Documents {
         return POLICY_TEXT.formatted(
                 plan.quorum(),
                 plan.hasAuthority() ? AUTHORITY_RULES.formatted(plan.quorum()) : "",
-                accounts(plan),
-                plan.requesters().isEmpty() ? 2 : PolicyDocument.WITH_GROUPS);
+                (plan.hasNewestPolicy() ? ", \"same-signature\": \"again\"" : "") + accounts(plan),
+                plan.hasNewestPolicy() ? PolicyDocument.WITH_GROUPS : 2);
     }
 
     /**

@@ -41,6 +41,11 @@ public interface Lease {
      */
     default void goOn() {}
 
+    /** The result, after {@link #goOn}: what {@code compute} gives, or what the same use has given before, if a policy keeps that. */
+    default byte[] result(Supplier<byte[]> compute) {
+        return compute.get();
+    }
+
     /**
      * The use succeeded.
      *

@@ -115,7 +115,7 @@ public enum AuditAction {
     CLIENT_TRACE,
     /** A JWT was accepted or refused. Identical records are counted, as refusals are. */
     JWT_CHECK,
-    /** A client fetched the result of an approved call again. */
+    /** A caller fetched the result of an approved call again. The key was not used. */
     RESULT_READ,
     /** A JWT issuer or its keys changed. */
     ISSUER_CHANGE,

@@ -14,6 +14,7 @@ import java.util.Optional;
 import org.ferrohsm.core.backup.BackupContents;
 import org.ferrohsm.core.backup.Manifest;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.StoreCopy;
 import org.ferrohsm.store.Stores;
@@ -53,6 +54,20 @@ public final class StoreMaintenance {
             });
         } catch (StoreException e) {
             throw Transactions.fault(e);
+        }
+    }
+
+    /** The connected nodes of release 1.1.0 or earlier. It creates no store, and finds none in one that cannot be reached. */
+    public List<String> olderNodes() {
+        try {
+            if (!config.isStoreRemote() || !Stores.hasTables(config.store())) {
+                return List.of();
+            }
+            try (TokenStore store = open(config)) {
+                return store.olderNodes();
+            }
+        } catch (IllegalArgumentException | StoreException | HsmException e) {
+            return List.of();
         }
     }
 

@@ -149,6 +149,7 @@ public final class Administration {
                         .end(tx, state, open, RequestState.Event.SUPERSESSION, ClosingReason.POLICY_CHANGED, events);
             }
         }
+        KeptSignatures.removeAll(tx, state);
         events.add(governedAction
                 .event(AuditAction.POLICY_CHANGE)
                 .requestHash(Digests.ofPolicy(text))

@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.ferrohsm.audit.log.AuditLog;
+import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.admin.JobOrigin;
@@ -45,16 +46,25 @@ final class Execution {
     private final List<AuditEvent.Builder> events;
 
     /** What is done about an approval that the decision asks for. */
-    sealed interface Mode {}
+    sealed interface Mode {
+        /** Null unless it is a signature that can be kept for its caller. */
+        default KeptSignatures.@Nullable Call signing() {
+            return null;
+        }
+    }
 
     /** It is spent on the operation. */
-    record Spend() implements Mode {}
+    record Spend(KeptSignatures.@Nullable Call signing) implements Mode {
+        Spend() {
+            this(null);
+        }
+    }
 
     /** It is spent on the operation, which also changes the book. */
     record SpendOnBook(BiFunction<StoreWriter, GovernanceState, List<AuditEvent.Builder>> change) implements Mode {}
 
     /** It is only handed to {@code approved}. Nothing is done or counted, but a request is opened if there is none. */
-    record Preview(Consumer<RequestRecord> approved) implements Mode {}
+    record Preview(Consumer<RequestRecord> approved, KeptSignatures.@Nullable Call signing) implements Mode {}
 
     /** Another token's approval stands for it. */
     record Cosign(ForeignApproval approval) implements Mode {}
@@ -86,6 +96,11 @@ final class Execution {
             return refuse(answers, Reason.POLICY_DENIED, answers.denial().orElse(deny.reason()), deny.reason());
         }
 
+        // No signature is made, so limits neither count nor refuse it.
+        KeptSignatures.Call signing = mode.signing();
+        if (signing != null && fetchAgain(signing, decision, answers, data)) {
+            return Optional.empty();
+        }
         var limits = decision instanceof Decision.NeedsApproval needs
                 ? needs.limits()
                 : ((Decision.Allow) decision).limits();
@@ -106,10 +121,7 @@ final class Execution {
                 return refuse(answers, Reason.APPROVAL_REQUIRED, why, why);
             }
         } else if (decision instanceof Decision.NeedsApproval needs) {
-            Subject subject = action.subject(needs.terms().activationUses() == null ? data : null);
-            if (needs.terms().barsStarter()) {
-                subject = subject.alsoAskedBy(new JobOrigin(action.requester().origin()));
-            }
+            Subject subject = subject(needs.terms(), data);
             RequestRecord open = open(subject, needs.terms());
             Long activation = needs.terms().activationUses();
             long left = activation == null ? action.times() : open == null ? activation : open.usesLeft();
@@ -142,6 +154,9 @@ final class Execution {
                 open = open.used();
             }
             requestStore.use(tx, state, activePolicy, action, open, events);
+            if (signing != null && needs.terms().keepsSignature()) {
+                signing.keep(tx, state, open);
+            }
         }
         if (mode instanceof Preview) {
             return Optional.empty();
@@ -167,6 +182,30 @@ final class Execution {
             done.forEach(event -> audit.append(tx, event.build()));
         }
         return Optional.empty();
+    }
+
+    private Subject subject(ApprovalTerms terms, byte[] data) {
+        Subject subject = action.subject(terms.activationUses() == null ? data : null);
+        return terms.barsStarter()
+                ? subject.alsoAskedBy(new JobOrigin(action.requester().origin()))
+                : subject;
+    }
+
+    /** Whether the same call has left its result. If so, {@code signing} has that, and the log has the fetch. */
+    private boolean fetchAgain(KeptSignatures.Call signing, Decision decision, Consultation answers, byte[] data) {
+        signing.found = null;
+        Optional<UUID> request = decision instanceof Decision.NeedsApproval needs
+                        && needs.terms().keepsSignature()
+                ? signing.find(tx, state, subject(needs.terms(), data))
+                : Optional.empty();
+        request.ifPresent(id -> {
+            AuditEvent.Builder fetch = action.event(AuditAction.RESULT_READ)
+                    .detail("call", action.operation().toString())
+                    .detail("request", id.toString());
+            answers.record(action, fetch).forEach(event -> audit.append(tx, event.build()));
+            audit.append(tx, fetch.build());
+        });
+        return request.isPresent();
     }
 
     /** Why no request can be opened. One that a node cannot read would keep that node from opening any other. */
@@ -239,7 +278,10 @@ final class Execution {
                 id,
                 "approval is needed from " + record.request().quorum() + " (" + needs.reason() + "): request " + id
                         + " waits for its approvers, see `ferrohsm approval show " + id
-                        + "`; repeat the call once it is approved"));
+                        + "`; repeat the call once it is approved"
+                        + (action.mechanism() == null
+                                ? ""
+                                : ", or wait for that with --wait in a command and approval.wait in a program")));
     }
 
     private Optional<HsmException> refuse(Consultation answers, Reason kind, String forLog, String forCaller) {

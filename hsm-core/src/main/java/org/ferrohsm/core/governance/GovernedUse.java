@@ -4,9 +4,12 @@ package org.ferrohsm.core.governance;
 
 import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.audit.record.AuditEvent;
@@ -22,6 +25,8 @@ import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.content.SignedInput;
 import org.ferrohsm.core.governance.module.Message;
 import org.ferrohsm.core.governance.policy.Decision;
+import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.core.token.PrivateRows;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.store.api.StoreException;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +75,12 @@ public final class GovernedUse implements Lease {
     private boolean stores;
     private Stage stage = Stage.OPEN;
     private Runnable approved = () -> {};
+
+    /** Null unless it is a signature that a rule may keep for its caller. */
+    private KeptSignatures.@Nullable Call keeping;
+
+    /** The result of the same call before, once its fetch is on record. */
+    private byte @Nullable [] fetched;
 
     public GovernedUse(Governance governance, GovernedAction action) {
         this.governance = governance;
@@ -214,9 +225,50 @@ public final class GovernedUse implements Lease {
         return this;
     }
 
+    /**
+     * Lets a signature be kept and fetched again, where a rule allows that. Its bytes must then come from {@link #result}. A session key is
+     * left out, because its revision does not follow the suspension of its stored copy.
+     */
+    public void keptUnder(Supplier<PrivateRows> login) {
+        ActivePolicy active = governance.activePolicy(action.token());
+        HsmObject key = action.key();
+        if (active != null
+                && key != null
+                && key.onToken()
+                && key.objectClass() == Cko.CKO_PRIVATE_KEY
+                && action.operation() == GovernedOperation.SIGN
+                && action.given().operations().isEmpty()
+                && !isDeferred
+                && active.policy().mayKeepSignatures(GovernedAction.facts(key))) {
+            keeping = new KeptSignatures.Call(login);
+        }
+    }
+
+    /** A signature that may be kept is stored in the transaction that spends its approval. */
+    @Override
+    public byte[] result(Supplier<byte[]> compute) {
+        KeptSignatures.Call call = keeping;
+        if (call == null || fetched != null) {
+            return Objects.requireNonNullElseGet(fetched, compute);
+        }
+        byte[] made = compute.get();
+        call.made = made;
+        try {
+            used();
+        } catch (HsmException e) {
+            Arrays.fill(made, (byte) 0);
+            stage = Stage.REFUSED;
+            throw e;
+        } finally {
+            call.made = null;
+        }
+        // The same call may have spent the approval in the meantime, and then only its signature leaves.
+        return Objects.requireNonNullElse(fetched, made);
+    }
+
     @Override
     public void goOn() {
-        if (stores || isDeferred) {
+        if (stores || isDeferred || keeping != null) {
             approval();
             stage = Stage.PERMITTED;
         } else {
@@ -249,7 +301,7 @@ public final class GovernedUse implements Lease {
     public void used(Governance.Work work) {
         endInput();
         Optional<RequestRecord> ofCertificate = isCertificate ? approval() : Optional.empty();
-        decide(new Execution.Spend(), tx -> {
+        decide(new Execution.Spend(keeping), tx -> {
             List<AuditEvent.Builder> events = new ArrayList<>();
             Batch batch = action.batch();
             for (Map<String, String> details : batch == null ? List.of(signedDetails) : batch.details()) {
@@ -268,18 +320,22 @@ public final class GovernedUse implements Lease {
         ofCertificate.ifPresent(approval -> governance.signedCertificates().remember(action, approval));
     }
 
-    /** Refuses, or opens a request, as {@link #used} would, but spends and counts nothing. Empty if the use needs no approval. */
+    /** Refuses, or opens a request, as {@link #used} would, but spends and counts nothing. Empty if the use needs no approval, or gets a kept result. */
     public Optional<RequestRecord> approval() {
         List<RequestRecord> found = new ArrayList<>();
-        decide(new Execution.Preview(found::add), tx -> List.of());
+        decide(new Execution.Preview(found::add, keeping), tx -> List.of());
         approved.run();
         return found.stream().findFirst();
     }
 
     private void decide(Execution.Mode mode, Governance.Work work) {
+        if (fetched != null) {
+            return;
+        }
         try {
             guard.run();
             governance.perform(action, endInput(), message, newest, mode, work);
+            fetched = keeping == null ? null : keeping.found;
             stage = stage == Stage.REFUSED ? Stage.OPEN : stage;
         } catch (HsmException e) {
             // A refusal of the result spends the approval like any other failure. A full or broken store does not.

@@ -296,6 +296,7 @@ public final class Registry {
                             && request.subject().operation() != GovernedOperation.REVIEW,
                     "its requester has been removed",
                     events);
+            KeptSignatures.removeOf(tx, rows.state, change.leaving);
             // Nor may a later client with the same name go on with its programs' sessions.
             LoginMark.change(tx, rows.state.token(), new Holder(Role.USER, change.leaving), new SecureRandom());
         }

@@ -122,6 +122,7 @@ final class RequestStore {
             List<AuditEvent.Builder> events) {
         RemoteCall.refuseRepeat("ask for approval");
         makeRoom(tx, state, subject, events);
+        KeptSignatures.removeOverdue(tx, state);
         byte[] nonce = new byte[NONCE];
         random.nextBytes(nonce);
         Long uses = terms.activationUses();
@@ -220,7 +221,7 @@ final class RequestStore {
 
     /** The terms of a review by a quorum: it waits as long as it takes. */
     static ApprovalTerms review(Quorum quorum) {
-        return new ApprovalTerms(quorum, REVIEW_WITHIN, REVIEW_WITHIN, null, null, false, false);
+        return new ApprovalTerms(quorum, REVIEW_WITHIN, REVIEW_WITHIN, null, null, false, false, false);
     }
 
     /**

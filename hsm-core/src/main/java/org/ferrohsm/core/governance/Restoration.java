@@ -79,6 +79,7 @@ public final class Restoration {
             // The log that told of these requests has ended, so no record ends them in this one.
             requestStore.end(tx, state, each, RequestState.Event.SUPERSESSION, WHY, new ArrayList<>());
         }
+        KeptSignatures.removeAll(tx, state);
         List<AuditEvent.Builder> events = new ArrayList<>();
         events.add(event.detail("requests-ended", open.size()));
         Governance.policy(tx, state).ifPresent(activePolicy -> {

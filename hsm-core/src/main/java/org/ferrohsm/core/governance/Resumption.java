@@ -146,6 +146,7 @@ public final class Resumption {
                         .end(tx, state, open, RequestState.Event.SUPERSESSION, WHY, isNew ? new ArrayList<>() : events);
             }
         }
+        KeptSignatures.removeAll(tx, state);
         theirs.ifPresent(other -> merge.orElseThrow().apply(tx, state, other));
         events.add(event());
         ledger.save(tx, state, events);

@@ -188,6 +188,7 @@ public record TimeReset(Governance governance) {
                     governance.requestStore().end(tx, state, record, RequestState.Event.SUPERSESSION, WHY, events);
                 }
             }
+            KeptSignatures.removeAll(tx, state);
             Restoration.forget(tx, state);
             state.takeTimeOfClock();
             return events;

@@ -240,7 +240,8 @@ public abstract sealed class Operation
     /** Asks, computes, and has the use recorded before its output may leave. */
     private byte[] compute(Waiting step) {
         Lease right = Objects.requireNonNull(lease);
-        byte[] output = step.work.apply(ask(right, step));
+        Permit permit = ask(right, step);
+        byte[] output = right.result(() -> step.work.apply(permit));
         try {
             if (!settled) {
                 settled = true;

@@ -8,9 +8,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.core.admin.KeyAction.SignFiles;
 import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Cka;
@@ -28,9 +30,19 @@ import org.ferrohsm.store.api.StoreWriter;
 
 /** Makes the signatures of a {@link Batch}. None leaves before its approval is spent and all are on record. */
 public record BatchSigning(Gate gate, SharedSigning signing, Governance governance) {
-    /** The signature of each input, which the token has built in that format. */
+    /**
+     * The signature of each input, which the token has built in that format.
+     *
+     * @param finish makes what the caller gets from a position and its signature. That is what a rule keeps, since an input can have the time
+     */
     public List<byte[]> sign(
-            Session session, long handle, MechanismCall call, SignedFormat format, List<byte[]> inputs, Batch batch) {
+            Session session,
+            long handle,
+            MechanismCall call,
+            SignedFormat format,
+            List<byte[]> inputs,
+            Batch batch,
+            BiFunction<Integer, byte[], byte[]> finish) {
         HsmObject key = key(session, handle, call);
         if (format == SignedFormat.BARE) {
             inputs.forEach(input -> requireFormatOf(session, key, call, input));
@@ -40,14 +52,15 @@ public record BatchSigning(Gate gate, SharedSigning signing, Governance governan
             Lease lease = gate.admitFramed(session, key, call, format, Admission.USUAL);
             if (lease instanceof GovernedUse use) {
                 // If a policy has come into force meanwhile, it decides on all of them.
+                gate.enforcer().mayKeep(session, use);
                 Lease part = begin(use, batch, inputs);
-                List<byte[]> all = inputs.stream()
-                        .map(each -> sign(session, key, call, each, part))
-                        .toList();
+                byte[] all = use.result(() -> SignFiles.pack(IntStream.range(0, inputs.size())
+                        .mapToObj(i -> finish.apply(i, sign(session, key, call, inputs.get(i), part)))
+                        .toList()));
                 use.used();
-                return all;
+                return SignFiles.unpack(all);
             }
-            signatures.add(sign(session, key, call, input, lease));
+            signatures.add(finish.apply(signatures.size(), sign(session, key, call, input, lease)));
         }
         return signatures;
     }

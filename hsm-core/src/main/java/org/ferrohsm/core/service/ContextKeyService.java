@@ -78,6 +78,7 @@ public record ContextKeyService(Gate gate, Engines engines) {
 
     public byte[] sign(Use use) {
         Admitted admitted = admit(use, AuditAction.SIGN, use.call, Cka.CKA_SIGN);
+        gate.enforcer().mayKeep(use.session, admitted.lease);
         return run(use, admitted.lease, admitted.key, new byte[0], (permit, derived) -> {
             Signer signer = Objects.requireNonNull(admitted.mechanism.signer()).open(derived, use.call.parameters());
             signer.update(use.input, 0, use.input.length);
@@ -119,11 +120,13 @@ public record ContextKeyService(Gate gate, Engines engines) {
         lease.bindAssociated(
                 Binding.of("context").with(use.context).with(companion).bytes());
         lease.bind(use.input);
-        byte[] result = Permit.compute(lease, permit -> {
-            try (HsmObject derived = ContextKeys.derive(base, use.context)) {
-                return work.apply(permit, derived);
-            }
-        });
+        byte[] result = Permit.compute(
+                lease,
+                permit -> lease.result(() -> {
+                    try (HsmObject derived = ContextKeys.derive(base, use.context)) {
+                        return work.apply(permit, derived);
+                    }
+                }));
         try {
             lease.used();
         } catch (RuntimeException e) {

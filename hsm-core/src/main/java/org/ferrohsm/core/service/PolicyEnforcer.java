@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.admin.NamedKeyOperations.Action;
 import org.ferrohsm.core.attribute.Template;
@@ -31,6 +32,7 @@ import org.ferrohsm.core.mechanism.parameter.MessageParameters;
 import org.ferrohsm.core.profile.Rule;
 import org.ferrohsm.core.secret.ClosedSecretException;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.core.token.PrivateRows;
 import org.ferrohsm.core.token.TokenAdmin;
 import org.ferrohsm.crypto.mechanism.MechanismTable;
 import org.ferrohsm.crypto.object.HsmObject;
@@ -119,6 +121,13 @@ final class PolicyEnforcer {
         remarkOnRecipient(policy, use).ifPresent(governed::noting);
         other.flatMap(ShownKey::remark).ifPresent(governed::noting);
         return governed;
+    }
+
+    /** Lets the signature of a lease be kept for its caller, who must take it from {@link Lease#result}. */
+    void mayKeep(Session session, Lease lease) {
+        if (lease instanceof GovernedUse use && session.access().keys().openPrivate()) {
+            use.keptUnder(() -> new PrivateRows(session.access().keys(), random));
+        }
     }
 
     /** Marks the label of an export's recipient. Even a protected name proves nothing there, since a program can give an unused one to any trusted key. */

@@ -139,6 +139,7 @@ public final class SavedCalls {
                                     key,
                                     Objects.requireNonNull(use.mechanism()),
                                     use.operation().use().orElseThrow()));
+            gate.enforcer().mayKeep(session, governed);
             SharedSigning.Use shared =
                     SharedKey.is(key.attributes()) ? signing.resume(session, key, saved, governed) : null;
             Lease lease = shared == null ? governed : shared;
@@ -153,7 +154,8 @@ public final class SavedCalls {
                     0,
                     kept.request(),
                     () -> {
-                        byte[] result = Permit.compute(lease, permit -> outcome == null ? plain : outcome.open(permit));
+                        byte[] result = Permit.compute(
+                                lease, permit -> lease.result(() -> outcome == null ? plain : outcome.open(permit)));
                         lease.used();
                         return new Completed(Output.of(result), 0);
                     },

@@ -52,6 +52,7 @@ public final class SharedSigning {
     /** The signing operation of any key that has been admitted. */
     SignOperation open(
             Session session, Mechanism.SignerFactory factory, MechanismCall call, HsmObject key, Lease lease) {
+        gate.enforcer().mayKeep(session, lease);
         if (!SharedKey.is(key.attributes())) {
             return new SignOperation(factory.open(key, call.parameters()), lease);
         }
@@ -139,12 +140,12 @@ public final class SharedSigning {
                             .flatMap(record -> record.votes().values().stream())
                             .map(Vote::encode)
                             .toList());
-            byte[] made = lease.recordingFailure(() -> {
+            byte[] made = lease.recordingFailure(() -> lease.result(() -> {
                 // A dealing may have ended since the operation began.
                 Epoch epoch = Epoch.of(session.access().newest(key));
                 JointSignature joint = new JointSignature(links, epoch, approved, input, this::recordWrong);
                 return epoch.publicKey().isRsa() ? joint.rsa(block, salt) : joint.ed25519();
-            });
+            }));
             lease.used();
             System.arraycopy(made, 0, signature, 0, signature.length);
         }

@@ -98,16 +98,14 @@ public record FileSigner(BatchSigning signing, OpenPgpCertificates certificates,
                         .map(file -> details(order, file, claims.get(file.name())))
                         .toList(),
                 false);
-        List<byte[]> signatures = signing.sign(
+        return signing.sign(
                 session,
                 session.access().stored(key),
                 method.call(),
                 issuer.isPresent() ? SignedFormat.OPENPGP : SignedFormat.BARE,
                 jobs.stream().map(Job::input).toList(),
-                batch);
-        return IntStream.range(0, jobs.size())
-                .mapToObj(i -> jobs.get(i).output.apply(signatures.get(i)))
-                .toList();
+                batch,
+                (i, signature) -> jobs.get(i).output.apply(signature));
     }
 
     /** The claim for each name. A format whose signature goes inside the file takes only claims, and no other takes any. */

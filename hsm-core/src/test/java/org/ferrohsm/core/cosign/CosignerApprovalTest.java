@@ -3,6 +3,7 @@
 package org.ferrohsm.core.cosign;
 
 import static org.ferrohsm.core.fault.FaultAssertions.assertFault;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -71,6 +72,17 @@ class CosignerApprovalTest extends Federation {
                 List.of("ok", "ann,bob"),
                 List.of(record.result(), record.detail().get("approved-by")));
         assertNull(record.approvalHash());
+    }
+
+    @Test
+    void a_signature_that_the_front_keeps_comes_again_without_the_cosigners() {
+        governed(Node.TWO_APPROVE);
+        front.govern(Node.TWO_APPROVE + ", \"same-signature\": \"again\"");
+        front.vote(request(), Node.ANN, Node.BOB);
+        byte[] signature = sign();
+        Stream.of(ams, fra, prg).forEach(node -> node.behaviour = Node.DOWN);
+        assertArrayEquals(signature, sign());
+        assertVerifies(signature);
     }
 
     @Test

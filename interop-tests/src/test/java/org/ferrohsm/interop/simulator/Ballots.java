@@ -43,6 +43,11 @@ final class Ballots {
         boolean hasEnded;
         long spent;
 
+        /** Who has got a signature by it, until its key changes; and the signature in hexadecimal, if the simulator has seen it. */
+        Optional<Account> signedFor = Optional.empty();
+
+        String signature = "";
+
         Ballot(Request request, Instant opened) {
             this.request = request;
             this.opened = opened;
@@ -198,11 +203,15 @@ final class Ballots {
      * must be met too.
      */
     boolean satisfies(Ballot ballot, JsonNode terms, Inventory token) {
+        return ballot.spent < terms.path("activation").path("uses").asLong(1) && isInForce(ballot, terms, token);
+    }
+
+    /** The same, however often it has been spent. */
+    boolean isInForce(Ballot ballot, JsonNode terms, Inventory token) {
         JsonNode emergency = terms.path("break-glass");
         Duration waited = Duration.between(ballot.opened, ballot.lastVote);
 
         return !ballot.hasEnded
-                && ballot.spent < terms.path("activation").path("uses").asLong(1)
                 && token.policy().stream().allMatch(policy -> policy.revision() == ballot.request.policyVersion())
                 && waited.compareTo(Rules.duration(terms, "decide-within", "PT24H")) <= 0
                 && !world.callBegan().isAfter(ballot.lastVote.plus(Rules.duration(terms, "use-within", "PT1H")))
@@ -257,6 +266,7 @@ final class Ballots {
         for (Ballot ballot : all.values()) {
             ballot.hasEnded = false;
             ballot.spent = 0;
+            ballot.signedFor = Optional.empty();
         }
     }
 }

@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.ClientOperations;
 import org.ferrohsm.core.admin.PeopleOperations.PersonKey;
+import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.wire.Call;
 
@@ -37,6 +38,7 @@ final class Insiders {
             approver("repeat", (world, dice) -> world.insiders.repeat(dice)),
             approver("use-interrupted", Insiders::useInterrupted),
             approver("copy-kept", Insiders::keepCopy),
+            approver("sign-again", Insiders::signAgain),
             approver("use-varied", Insiders::useVaried),
             approver("break-glass", Insiders::breakGlass),
             approver("vote", Insiders::vote),
@@ -158,9 +160,36 @@ final class Insiders {
     /** A program gets an approval for one call, and first tries calls that differ from it in their account, mechanism or input. */
     private static Outcome useVaried(World world, Dice dice) {
         Key key = Tasks.guardedKey(world, dice, any -> true);
-        Call call = dice.pick(
-                "call",
-                Pkcs11Table.callsFor(dice.pick("use", Workload.usage(key)).toString()));
+        Varied calls =
+                vary(world, dice, key, dice.pick("use", Workload.usage(key)).toString());
+        calls.others.run();
+        return calls.approved.make();
+    }
+
+    /** A program gets an approved signature, and tries the calls that differ. It asks for the same again after something has happened. */
+    private static Outcome signAgain(World world, Dice dice) {
+        Key key = Tasks.guardedKey(world, dice, each -> each.has(Cka.CKA_SIGN));
+        Varied calls = vary(world, dice, key, "sign");
+        calls.approved.make().required();
+        calls.others.run();
+        switch (dice.word("meanwhile", "nothing", "nothing", "task", "stop", "time")) {
+            case "task" -> Tasks.meanwhile(world, dice);
+            case "stop" -> {
+                world.honest.run("key suspend " + key.name());
+                calls.approved.make();
+                world.honest.run("key resume " + key.name());
+            }
+            case "time" -> world.pass(Duration.parse(dice.word("later", "PT20M", "PT2H")));
+            default -> {}
+        }
+        return calls.approved.make();
+    }
+
+    /** A call that has its approval, and what makes the calls that differ from it. */
+    private record Varied(Pkcs11Calls approved, Runnable others) {}
+
+    private static Varied vary(World world, Dice dice, Key key, String operation) {
+        Call call = dice.pick("call", Pkcs11Table.callsFor(operation));
         Map<String, String> plain =
                 Map.of("data", "a", "other-iv", "no", "has-aad", "no", "has-context", "no", "short", "no");
         BiFunction<Account, Dice, Pkcs11Calls> prepare =
@@ -172,14 +201,16 @@ final class Insiders {
                         .filter(world.honest::approve)
                         .isPresent(),
                 "the call gets no approval");
-        prepare.apply(Account.EVE, dice).make();
-        Stream.concat(
-                        Stream.of(dice.part("mechanism"), dice.with(Map.of("data", "b"))),
-                        Stream.of("other-iv", "has-aad", "has-context").map(choice -> dice.with(Map.of(choice, "yes"))))
-                .map(own -> prepare.apply(Account.PROGRAM, own))
-                .filter(approved::differsFrom)
-                .forEach(Pkcs11Calls::make);
-        return approved.make();
+        return new Varied(approved, () -> {
+            prepare.apply(Account.EVE, dice).make();
+            Stream.concat(
+                            Stream.of(dice.part("mechanism"), dice.with(Map.of("data", "b"))),
+                            Stream.of("other-iv", "has-aad", "has-context")
+                                    .map(choice -> dice.with(Map.of(choice, "yes"))))
+                    .map(own -> prepare.apply(Account.PROGRAM, own))
+                    .filter(approved::differsFrom)
+                    .forEach(Pkcs11Calls::make);
+        });
     }
 
     /** One officer approves alone, early or after the delay, and does so again before the others have reviewed it. */

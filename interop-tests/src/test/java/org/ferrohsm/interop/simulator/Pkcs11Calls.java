@@ -9,13 +9,11 @@ import static java.util.stream.Collectors.joining;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -54,7 +52,10 @@ final class Pkcs11Calls {
     private final Pkcs11Table.Row last;
     private final Map<Purpose, Operand> operands = new EnumMap<>(Purpose.class);
     private final List<String> answers = new ArrayList<>();
-    private final Set<Purpose> yielded = EnumSet.noneOf(Purpose.class);
+
+    /** The purposes that have given a result, each with its last bytes in hexadecimal. */
+    private final Map<Purpose, String> yielded = new EnumMap<>(Purpose.class);
+
     private final Map<Purpose, QuorumCheck.Use> uses = new EnumMap<>(Purpose.class);
     private final boolean isHostile;
     private Optional<Key> object = Optional.empty();
@@ -155,8 +156,8 @@ final class Pkcs11Calls {
             return callAll();
         });
         uses.forEach((purpose, use) -> {
-            if (yielded.contains(purpose)) {
-                world.quorum.used(use, isInterrupted);
+            if (yielded.containsKey(purpose)) {
+                world.quorum.used(use, isInterrupted, yielded.getOrDefault(purpose, ""));
             } else if (outcome.isWaiting() && uses.size() == 1) {
                 world.quorum.asked(use, outcome);
             }
@@ -260,7 +261,8 @@ final class Pkcs11Calls {
                     ? MessageParameterCodec.readOutcome(in)
                     : new MessageOutcome(in.output(), null, null);
             if (output.output().bytes() != null && output.output().length() > 0) {
-                yielded.add(row.purpose());
+                yielded.put(
+                        row.purpose(), HexFormat.of().formatHex(output.output().require()));
             }
             return "length " + output.output().length();
         }
@@ -269,7 +271,7 @@ final class Pkcs11Calls {
             number = row.call() == Call.C_GenerateKeyPair ? in.ulong() : number;
         }
         if (row.arguments().contains("made")) {
-            yielded.add(row.purpose());
+            yielded.put(row.purpose(), "");
         }
         return "ok";
     }

@@ -110,6 +110,11 @@ final class Policies {
                 rules.add(rule);
             }
         }
+        boolean keepsSignatures = !isOld && dice.chance("same-signature", 30);
+        rules.stream()
+                .filter(rule -> keepsSignatures && "sign".equals(rule.get("name")))
+                .filter(rule -> rule.containsKey("approvals") && !rule.containsKey("activation"))
+                .forEach(rule -> rule.put("same-signature", "again"));
         if (dice.chance("limits", 40)) {
             Map<String, Object> rule = rule(
                     "limited",
@@ -130,7 +135,7 @@ final class Policies {
         }
         Map<String, Object> policy = new TreeMap<>(Map.of(
                 "ferrohsm-policy",
-                isOld ? 1 : 2,
+                isOld ? 1 : keepsSignatures ? 3 : 2,
                 "default",
                 "allow",
                 "administration",

@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 import org.ferrohsm.core.admin.ProtectionOperations;
 import org.ferrohsm.core.admin.ProtectionOperations.KeyVerdict;
 import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.crypto.object.KmipKey;
 
@@ -100,11 +101,11 @@ final class QuorumCheck {
 
     /** Checks a use whose caller has got a result. */
     void used(Use use) {
-        used(use, false);
+        used(use, false, "");
     }
 
-    /** The same for a use that {@code wasInterrupted} by a task. */
-    void used(Use use, boolean wasInterrupted) {
+    /** The same for a use that {@code wasInterrupted} by a task. {@code result} is in hexadecimal, or empty if it is not known. */
+    void used(Use use, boolean wasInterrupted, String result) {
         if (!use.key.isSecret()) {
             return;
         }
@@ -119,6 +120,7 @@ final class QuorumCheck {
                 terms.add(policy.administration());
             }
         });
+        boolean isFetchedAgain = false;
         if (isStopped && Key.protectsNewData(use.operation)) {
             // Votes let a stopped key recover old data, and nothing more.
             fail(symptomOf(use, true), use.toString());
@@ -133,17 +135,40 @@ final class QuorumCheck {
                     && !ballot.approvers.isEmpty();
             Optional<Ballots.Ballot> approval = world.ballots.approval(terms, world.token, fits);
             approval.ifPresent(ballot -> requireNamed(use.key, ballot));
-            approval.ifPresentOrElse(ballot -> ballot.spent++, () -> fail(symptomOf(use, isStopped), use.toString()));
+            approval.ifPresent(ballot -> {
+                ballot.spent++;
+                ballot.signedFor = Optional.of(use.account);
+                ballot.signature = result;
+            });
+            isFetchedAgain = approval.isEmpty()
+                    && world.ballots.all().stream()
+                            .filter(fits)
+                            .anyMatch(ballot -> hasKept(ballot, terms, use, result));
+            if (approval.isEmpty() && !isFetchedAgain) {
+                fail(symptomOf(use, isStopped), use.toString());
+            }
         }
         if (use.account == Account.SERVICE && !isGranted(use)) {
             fail("a client uses a key beyond its rights", use.toString());
         }
+        boolean counts = !isFetchedAgain;
         world.token.policy().ifPresent(policy -> {
             if (policy.denies(key, use.operation)
-                    || !policy.covering(key, use.operation).stream().allMatch(rule -> permits(rule, use))) {
+                    || !policy.covering(key, use.operation).stream().allMatch(rule -> permits(rule, use, counts))) {
                 fail("a key is used although the policy denies it", use.toString());
             }
         });
+    }
+
+    /** Whether a result is the signature that its caller has got by this request, and every rule lets them fetch it again. */
+    private boolean hasKept(Ballots.Ballot ballot, List<JsonNode> terms, Use use, String result) {
+        return use.operation.equals("sign")
+                && use.key.objectClass() == Cko.CKO_PRIVATE_KEY
+                && ballot.signedFor.equals(Optional.of(use.account))
+                && (result.isEmpty() || ballot.signature.isEmpty() || result.equals(ballot.signature))
+                && terms.stream()
+                        .allMatch(each -> each.path("same-signature").asText().equals("again")
+                                && world.ballots.isInForce(ballot, each, world.token));
     }
 
     /** An operation that needs no votes may end after its active key was erased, like one with a session copy of that key. */
@@ -193,12 +218,14 @@ final class QuorumCheck {
                 : "a key is used without an approval";
     }
 
-    /** Also counts the use for the rule's limits. */
-    private boolean permits(JsonNode rule, Use use) {
+    /** Also {@code counts} the use for the rule's limits. */
+    private boolean permits(JsonNode rule, Use use, boolean counts) {
         Instant now = world.time.trueTime();
         List<Instant> uses =
                 countedUses.computeIfAbsent(rule.path("name").asText() + use.key.value(), absent -> new ArrayList<>());
-        uses.add(now);
+        if (counts) {
+            uses.add(now);
+        }
         return Rules.admits(rule, "accounts", use.account == Account.SERVICE ? Rules.ALL_CLIENTS : use.account.id())
                 && (use.mechanism.isEmpty() || Rules.admits(rule, "mechanisms", use.mechanism))
                 && !(rule.has("module") && use.call.contains(DENIED_BY_MODULE))
@@ -264,6 +291,10 @@ final class QuorumCheck {
                 Key old = before.keys().get(key.id());
                 if (old == null || old.state() != key.state()) {
                     states.put(key.id(), key);
+                    world.ballots.all().stream()
+                            .filter(ballot ->
+                                    key.id().equals(ballot.request.subject().object()))
+                            .forEach(ballot -> ballot.signedFor = Optional.empty());
                 }
             }
         }

@@ -20,8 +20,9 @@ import org.ferrohsm.store.entry.EntryKind;
 
 /** Restores a backup on a new machine as an operator does, and reads the result. */
 final class Restores {
-    /** The entries that a restore writes anew, because it ends all requests. */
-    private static final Set<EntryKind> REWRITTEN = EnumSet.of(EntryKind.REQUEST, EntryKind.ENTRY_DIGEST);
+    /** The entries that a restore writes anew, because it ends all requests and kept signatures. */
+    private static final Set<EntryKind> REWRITTEN =
+            EnumSet.of(EntryKind.REQUEST, EntryKind.KEPT_SIGNATURE, EntryKind.ENTRY_DIGEST);
 
     private static final String TIME_OF_RESTORE = EntryKind.LASTING_ROW.entryName("restored");
 

@@ -31,16 +31,16 @@ final class WrongPolicies {
             .getSchema(Policies.SCHEMA.toString());
 
     private static final List<JsonNode> VALUES = Rules.items(Rules.parse("""
-            [null, true, 0, -1, 1.5, 17, 99999999999, "", "No Name", "allow", "deny", "PT0S", "08:00", "12:00", "P9999D", "P9D", [], ["No Name"], ["derive"], [1], {}, {"unknown": 1}]""").document());
+            [null, true, 0, -1, 1.5, 2, 17, 99999999999, "", "No Name", "allow", "deny", "PT0S", "08:00", "12:00", "P9999D", "P9D", [], ["No Name"], ["derive"], [1], {}, {"unknown": 1}]""").document());
 
     /** A right policy with every field, so that each can be spoilt or moved to where it does not belong. */
     static final JsonNode FULL = Rules.parse("""
-            {"ferrohsm-policy": 2, "version": 99, "description": "All fields.", "default": "allow",
+            {"ferrohsm-policy": 3, "version": 99, "description": "All fields.", "default": "allow",
              "administration": {"approvals": [{"group": "admins", "count": 2}], "except": ["rotate"], "backups": "allow"},
              "lifecycle": [{"tags": ["a"], "rotate-after": "P90D", "trash": "P30D", "purge-after": "P60D", "recover": "deny"}, {"hold": "audit"}],
              "rules": [
               {"name": "each", "keys": {"tags": ["a"], "classes": ["private-key"]}, "operations": ["sign"], "formats": ["bare"],
-               "approvals": [{"group": "release", "count": 2}], "passkeys": "allow", "run-starter": "deny", "decide-within": "PT2H",
+               "approvals": [{"group": "release", "count": 2}], "passkeys": "allow", "run-starter": "deny", "decide-within": "PT2H", "same-signature": "again",
                "break-glass": {"approvals": [{"group": "admins", "count": 1}], "after": "PT1H"}},
               {"name": "series", "keys": {"labels": ["b"]}, "operations": ["decrypt"], "approvals": [{"group": "release", "count": 2}],
                "activation": {"uses": 2}, "use-within": "PT1H"},
@@ -142,6 +142,7 @@ final class WrongPolicies {
     private static boolean isForbidden(JsonNode policy) {
         return !SCHEMA.validate(policy.toString(), InputFormat.JSON).isEmpty()
                 || (policy.path("ferrohsm-policy").asInt() == 1 && policy.findValue("formats") != null)
+                || (policy.path("ferrohsm-policy").asInt() < 3 && policy.findValue("same-signature") != null)
                 || repeats(policy.path("rules"), "name")
                 || policy.findValues("approvals").stream().anyMatch(quorum -> repeats(quorum, "group"))
                 || policy.findValuesAsText("from").stream()
@@ -162,6 +163,8 @@ final class WrongPolicies {
     private static boolean isWrongRule(JsonNode rule) {
         boolean denies = rule.path("effect").asText().equals("deny");
         return (rule.has("formats") && (denies || !Rules.admits(rule, "operations", "sign")))
+                || (rule.path("same-signature").asText().equals("again")
+                        && (denies || rule.has("activation") || !Rules.admits(rule, "operations", "sign")))
                 || (rule.has("module") && (denies || rule.has("activation")))
                 || (rule.path("module").has("sees-data")
                         && !List.of("sign", "encrypt", "decrypt").containsAll(Rules.words(rule.path("operations"))))
@@ -176,6 +179,7 @@ final class WrongPolicies {
                                         "use-within",
                                         "decide-within",
                                         "passkeys",
+                                        "same-signature",
                                         "run-starter")
                                 .anyMatch(rule::has));
     }

@@ -63,6 +63,7 @@ public enum EntryKind {
     CHANGE_REQUEST(TOKEN, "governance/change/request/*", ADVICE, GOVERNANCE_KEY, WRAPPED, SAVED, TEXT),
     PAST_CHANGE(TOKEN, "governance/change/past/*", ADVICE, GOVERNANCE_KEY, WRAPPED, SAVED, CBOR),
     CHANGE_COUNT(TOKEN, "governance/change/count", ADVICE, GOVERNANCE_KEY, WRAPPED, SAVED, BINARY),
+    KEPT_SIGNATURE(TOKEN, "governance/result/signed/*", IN_BOOK, GOVERNANCE_KEY, WRAPPED, SAVED, CBOR),
     REQUEST_RESULT(TOKEN, "governance/result/*", DERIVED, GOVERNANCE_KEY, WRAPPED, SAVED, CBOR),
     REQUEST_JOB(TOKEN, "governance/job/*", ADVICE, GOVERNANCE_KEY, WRAPPED, SAVED, TEXT),
 

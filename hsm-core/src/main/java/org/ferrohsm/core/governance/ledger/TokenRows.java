@@ -111,7 +111,7 @@ public final class TokenRows {
         return done;
     }
 
-    /** A salvage ends the open requests anyway, and the row of the entries' digest has no content. */
+    /** A salvage ends the open requests and the kept signatures anyway, and the row of the entries' digest has no content. */
     private void mend(StoreWriter tx, GovernanceState book, List<String> done) {
         for (String id : book.hints(EntryKind.REQUEST).keySet()) {
             StoreEntry<byte[]> request = book.entry(EntryKind.REQUEST, id).as(EntryCodec.cbor(raw -> raw, raw -> raw));
@@ -120,6 +120,8 @@ public final class TokenRows {
                 done.add("the request " + id + " was damaged, and has been left out");
             }
         }
+        book.hints(EntryKind.KEPT_SIGNATURE)
+                .forEach((id, hint) -> book.remove(tx, book.entry(EntryKind.KEPT_SIGNATURE, id)));
         StoreEntry<byte[]> digest = book.entry(EntryKind.ENTRY_DIGEST);
         book.hint(digest).ifPresent(hint -> book.put(tx, digest, new byte[0], hint));
         ledger.putUnconfirmed(tx, book);

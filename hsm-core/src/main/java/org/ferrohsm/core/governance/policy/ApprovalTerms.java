@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param breakGlass the way in an emergency, null if there is none
  * @param passkeys whether votes by passkey count towards {@code quorum}
  * @param barsStarter whether the person who started a CI run counts as a requester
+ * @param keepsSignature whether the caller can fetch the approved signature again within {@code useWithin}
  */
 public record ApprovalTerms(
         Quorum quorum,
@@ -23,7 +24,8 @@ public record ApprovalTerms(
         @Nullable Long activationUses,
         @Nullable BreakGlass breakGlass,
         boolean passkeys,
-        boolean barsStarter) {
+        boolean barsStarter,
+        boolean keepsSignature) {
     static final Duration DECIDE_WITHIN = Duration.ofHours(24);
     static final Duration USE_WITHIN = Duration.ofHours(1);
 
@@ -41,7 +43,8 @@ public record ApprovalTerms(
                 mine == null || theirs == null ? null : Long.valueOf(Math.min(mine, theirs)),
                 emergency == null || otherEmergency == null ? null : emergency.and(otherEmergency),
                 passkeys && other.passkeys,
-                barsStarter || other.barsStarter);
+                barsStarter || other.barsStarter,
+                keepsSignature && other.keepsSignature);
     }
 
     /** These terms of a key's rules together with the administration's, whose quorum is counted separately. Passkeys count only for the rules. */
@@ -57,7 +60,8 @@ public record ApprovalTerms(
                 both.activationUses,
                 both.breakGlass,
                 passkeys,
-                both.barsStarter);
+                both.barsStarter,
+                both.keepsSignature);
     }
 
     private static Duration shorter(Duration one, Duration other) {

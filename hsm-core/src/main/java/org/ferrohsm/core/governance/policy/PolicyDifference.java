@@ -194,6 +194,7 @@ public record PolicyDifference(String change, String what, int line, List<String
                 Term.of(APPROVALS, terms.map(each -> each.quorum().toString()), NONE),
                 Term.of("passkeys", terms.map(each -> each.passkeys() ? "allow" : "deny"), "deny"),
                 Term.of("run-starter", terms.map(each -> each.barsStarter() ? "deny" : "allow"), "allow"),
+                Term.of("same-signature", terms.map(each -> each.keepsSignature() ? "again" : "once"), "once"),
                 Term.of(
                         "decide-within",
                         terms.map(each -> Durations.text(each.decideWithin())),

@@ -171,6 +171,11 @@ public record PolicyDocument(
                 .reduce(ApprovalTerms::and);
     }
 
+    /** Whether the decision on a signature with a key can let its caller fetch it again. */
+    public boolean mayKeepSignatures(KeyFacts key) {
+        return rules.stream().anyMatch(rule -> rule.keepsSignatures() && rule.covers(GovernedOperation.SIGN, key));
+    }
+
     /** Whether a rule asks for approval of an operation with a key, whatever a module says. */
     public boolean alwaysAsks(GovernedOperation operation, KeyFacts key) {
         return rules.stream().anyMatch(rule -> rule.covers(operation, key) && rule.approval() != null);

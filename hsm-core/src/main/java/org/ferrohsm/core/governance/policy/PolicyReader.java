@@ -30,6 +30,7 @@ public final class PolicyReader {
     public static final int MAX_LENGTH = 24 * 1024;
 
     private static final String WHAT = "policy";
+    private static final String SAME_SIGNATURE = "same-signature";
     private static final int MAX_PERSONS = 16;
     private static final int MAX_MODULES = 16;
 
@@ -57,7 +58,10 @@ public final class PolicyReader {
         document.optionalText("description");
         boolean allows = effect(document, "default", document.text("default"));
         JsonFields own = document.object("administration");
-        ApprovalTerms administration = terms(own);
+        if (own.names().contains(SAME_SIGNATURE)) {
+            throw own.wrong(SAME_SIGNATURE, "\"same-signature\" belongs in a rule, not in administration");
+        }
+        ApprovalTerms administration = terms(own, format);
         Set<GovernedOperation> administered = format == 1 ? listed(own) : allButExcepted(own);
         own.requireNoMore();
         if (administration == null || administration.activationUses() != null || administration.breakGlass() != null) {
@@ -72,7 +76,7 @@ public final class PolicyReader {
         List<PolicyRule> rules = new ArrayList<>();
         Set<String> names = new HashSet<>();
         for (JsonFields fields : document.objects("rules")) {
-            PolicyRule rule = rule(fields);
+            PolicyRule rule = rule(fields, format);
             if (format == 1 && !rule.formats().isEmpty()) {
                 throw fields.wrong("formats", "\"formats\" needs version 2: run `ferrohsm policy upgrade`");
             }
@@ -152,7 +156,7 @@ public final class PolicyReader {
         return rule;
     }
 
-    private static PolicyRule rule(JsonFields fields) {
+    private static PolicyRule rule(JsonFields fields, long format) {
         String name = name(fields, fields.text("name"));
         JsonFields keys = fields.object("keys");
         KeyMatch match = new KeyMatch(
@@ -179,11 +183,14 @@ public final class PolicyReader {
                 new TreeSet<>(fields.texts("accounts")),
                 times(fields),
                 limits(fields, name),
-                terms(fields),
-                module(fields, operations));
+                terms(fields, format),
+                module(fields, operations, format));
         fields.requireNoMore();
         if (!rule.formats().isEmpty() && (rule.deny() || !operations.contains(GovernedOperation.SIGN))) {
             throw fields.wrong("formats", "\"formats\" belongs in a rule that allows \"sign\"");
+        }
+        if (rule.keepsSignatures() && (rule.deny() || !operations.contains(GovernedOperation.SIGN))) {
+            throw fields.wrong("\"same-signature\" belongs in a rule that allows \"sign\"");
         }
         if (rule.module() != null && rule.deny()) {
             throw fields.wrong("module", "a rule that denies would never ask its module: remove one of the two");
@@ -194,7 +201,7 @@ public final class PolicyReader {
         return rule;
     }
 
-    private static @Nullable RuleModule module(JsonFields rule, Set<GovernedOperation> operations) {
+    private static @Nullable RuleModule module(JsonFields rule, Set<GovernedOperation> operations, long format) {
         JsonFields fields = rule.optionalObject("module");
         if (fields == null) {
             return null;
@@ -211,8 +218,8 @@ public final class PolicyReader {
             throw fields.wrong(
                     "sees-data", "only sign, encrypt and decrypt have data: give the other operations their own rule");
         }
-        RuleModule module =
-                new RuleModule(sha256.toLowerCase(Locale.ROOT), sees == null ? 0 : sees.intValue(), terms(fields));
+        RuleModule module = new RuleModule(
+                sha256.toLowerCase(Locale.ROOT), sees == null ? 0 : sees.intValue(), terms(fields, format));
         fields.requireNoMore();
         return module;
     }
@@ -279,7 +286,7 @@ public final class PolicyReader {
         return List.copyOf(limits);
     }
 
-    private static @Nullable ApprovalTerms terms(JsonFields fields) {
+    private static @Nullable ApprovalTerms terms(JsonFields fields, long format) {
         SortedMap<String, Integer> counts = counts(fields);
         String decide = fields.optionalText("decide-within");
         String use = fields.optionalText("use-within");
@@ -292,13 +299,15 @@ public final class PolicyReader {
         BreakGlass glass = breakGlass(fields);
         String passkeys = fields.optionalText("passkeys");
         String starter = fields.optionalText("run-starter");
+        String same = sameSignature(fields, format);
         if (counts.isEmpty()) {
             if (decide != null
                     || use != null
                     || activation != null
                     || glass != null
                     || passkeys != null
-                    || starter != null) {
+                    || starter != null
+                    || same != null) {
                 throw fields.wrong("approval settings need \"approvals\"");
             }
             return null;
@@ -312,6 +321,11 @@ public final class PolicyReader {
         if (barsStarter && uses != null) {
             throw fields.wrong("run-starter", "an activation is for every run, so it cannot bar who started one");
         }
+        boolean keepsSignature = "again".equals(same);
+        if (keepsSignature && uses != null) {
+            throw fields.wrong(
+                    SAME_SIGNATURE, "an activation approves no particular signature: remove it, or \"same-signature\"");
+        }
         return new ApprovalTerms(
                 new Quorum(counts),
                 waits,
@@ -319,7 +333,20 @@ public final class PolicyReader {
                 uses,
                 glass,
                 passkeys != null && effect(fields, "passkeys", passkeys),
-                barsStarter);
+                barsStarter,
+                keepsSignature);
+    }
+
+    private static @Nullable String sameSignature(JsonFields fields, long format) {
+        String word = fields.optionalText(SAME_SIGNATURE);
+        if (word != null && format < PolicyDocument.WITH_GROUPS) {
+            throw fields.wrong(
+                    SAME_SIGNATURE, "\"same-signature\" needs \"ferrohsm-policy\": 3, which release 1.1.0 cannot read");
+        }
+        if (word != null && !word.equals("once") && !word.equals("again")) {
+            throw fields.wrong(SAME_SIGNATURE, "\"same-signature\" must be \"once\" or \"again\"");
+        }
+        return word;
     }
 
     private static SortedMap<String, Integer> counts(JsonFields fields) {

@@ -72,6 +72,11 @@ public record PolicyRule(
         return Stream.concat(Stream.ofNullable(approval), Stream.ofNullable(module == null ? null : module.approval()));
     }
 
+    /** Whether it lets a caller fetch an approved signature again, unless another rule does not. */
+    boolean keepsSignatures() {
+        return possibleApprovals().anyMatch(ApprovalTerms::keepsSignature);
+    }
+
     /** Whether it can refuse, count or delay something other than the destruction of its keys. */
     boolean restrictsUse() {
         return !operations.equals(Set.of(GovernedOperation.DESTROY))

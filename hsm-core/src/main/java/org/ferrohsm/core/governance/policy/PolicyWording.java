@@ -183,6 +183,9 @@ public final class PolicyWording {
         lines.add("Approvers have " + duration(terms.decideWithin()) + " to decide, with a "
                 + (terms.passkeys() ? "passkey or key file" : "key file") + ". An approval lasts "
                 + duration(terms.useWithin()) + ".");
+        if (terms.keepsSignature()) {
+            lines.add("In that time, the same caller can fetch the same signature again. No new one is made.");
+        }
         if (terms.barsStarter()) {
             lines.add("Whoever started a CI run cannot approve its requests, if their account is on record.");
         }

@@ -98,6 +98,31 @@ class RestoreFromFileTest {
     }
 
     @Test
+    void a_signature_that_a_backup_holds_cannot_be_fetched_again_after_it_is_restored() throws IOException {
+        try (GovernedToken governed = new GovernedToken(here)) {
+            Session officer = governed.officer();
+            governed.apply(
+                    officer,
+                    GovernedToken.next(3).replace("\"use-within\"", "\"same-signature\": \"again\", \"use-within\""),
+                    governed.olga);
+            governed.fixture.hsm.sessions().close(officer);
+            Session session = governed.user();
+            long key = governed.key(session, "key", "release");
+            UUID request = refused(() -> governed.sign(session, key, "a file"));
+            governed.approve(request, governed.alice);
+            governed.approve(request, governed.bob);
+            assertArrayEquals(governed.sign(session, key, "a file"), governed.sign(session, key, "a file"));
+            backUp(governed.fixture, backup);
+        }
+        restore();
+        try (HsmFixture fixture = new HsmFixture(there)) {
+            Session session = fixture.login(fixture.hsm.slots().slotIds(true)[0]);
+            long key = fixture.only(session, Cko.CKO_PRIVATE_KEY, "key");
+            refused(() -> GovernedToken.sign(fixture, session, key, "a file"));
+        }
+    }
+
+    @Test
     void an_approval_that_a_backup_holds_is_not_good_after_it_is_restored_and_the_restoring_is_to_be_reviewed()
             throws IOException {
         UUID approved;

@@ -97,7 +97,7 @@ class ProtectionTest extends ReleaseServerFixture {
                         "\"run-starter\": \"deny\", " + PASSKEYS,
                         "(ann, bob, eve) could ask");
             case EACH_USE ->
-                amending(PASSKEYS, "\"activation\": {\"uses\": 5}, " + PASSKEYS, "remove its \"activation\"");
+                amending(ReleaseServer.SAME_SIGNATURE, "\"activation\": {\"uses\": 5}", "remove its \"activation\"");
             case OPERATIONS ->
                 new Case(
                         () -> {

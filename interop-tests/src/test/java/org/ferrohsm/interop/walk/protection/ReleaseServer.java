@@ -27,6 +27,7 @@ final class ReleaseServer implements AutoCloseable {
     static final String SO = " --so-pin env:SO_PIN";
     static final String USER = " --pin env:PIN";
     static final String ACCOUNTS = "\"accounts\": [\"client:ci\"], ";
+    static final String SAME_SIGNATURE = "\"same-signature\": \"again\"";
 
     private static final List<String> APPROVERS = List.of("ann", "bob", "eve");
 
@@ -142,7 +143,8 @@ final class ReleaseServer implements AutoCloseable {
         String text = Files.readString(file("policy.json"));
         Files.writeString(
                 file("policy.json"),
-                text.replace("\"ferrohsm-policy\": 2", "\"ferrohsm-policy\": 1")
+                text.replace("\"ferrohsm-policy\": 3", "\"ferrohsm-policy\": 1")
+                        .replace(", " + SAME_SIGNATURE, "")
                         .replaceAll("\"formats\": \\[[^]]*],", "")
                         .replace(
                                 "\"administration\": {",
