@@ -104,7 +104,7 @@ def checksums(files):
 
 def drop(page, *paths):
     """As from a file manager: only the browser's own input gives folders."""
-    page.locator(".drop").scroll_into_view_if_needed()
+    page.locator(".drop").first.scroll_into_view_if_needed()
     box = page.locator(".drop p").first.bounding_box()
     tools = page.context.new_cdp_session(page)
     data = {"items": [], "files": [str(path) for path in paths], "dragOperationsMask": 1}
@@ -215,6 +215,75 @@ def approve_a_set():
     assert len(caller.get(url + waiting["result"]).json()["signatures"]) == 3
 
 
+def approve_a_run():
+    """One link has two sets of files and a single signature."""
+    jars, sums, image = {"a.jar": b"a", "b.jar": b"b"}, {"SHA256SUMS": b"the sums"}, b"an image"
+    caller = job(817)
+    waiting = [ask(caller, jars, "Jars", "openpgp"), ask(caller, sums, "Checksums"),
+               caller.post(url + "/api/v1/keys/release/sign", json={"data": b64(image)}).json()]
+    link = f"{url}/#/requests/" + ",".join(each["request"] for each in waiting)
+    everything = jars | sums | {"image": image}
+    bob.goto(waiting[0]["page"])
+    press(bob, "Approve with passkey")
+    see(bob, "I did not compare the data.")
+    bob.goto(link + ".")
+    see(bob, "Approving takes 2 prompts")
+    bob.get_by_label("Choose a folder for all").set_input_files(folder_of("wrong", everything | {"b.jar": b"x", "image": b"x"}))
+    see(bob, "Your files do not match requests 1 and 3")
+    see(bob, "The file matches the folder")
+    photograph(bob, "roles-run-differs")
+    bob.reload()
+    see(bob, "Your files do not match requests 1 and 3")
+    expect(bob.get_by_role("button", name="Approve all")).to_be_disabled()
+    folder = folder_of("run", everything)
+    bob.get_by_label("Choose files for all").set_input_files(list((folder / "deeper").iterdir()))
+    see(bob, "Your files match every open request")
+    bob.get_by_label("Comment").fill("Same as my own build")
+    press(bob, "Approve all")
+    see(bob, "2 votes have been recorded")
+
+    ann.goto(link)
+    see(ann, "I compared the file: it matches. Same as my own build")
+    drop(ann, folder)
+    see(ann, "Your files match every open request")
+    photograph(ann, "roles-run")
+    ann.evaluate("""() => {
+      const get = navigator.credentials.get.bind(navigator.credentials);
+      let prompts = 0;
+      navigator.credentials.get = options => ++prompts === 2 ? Promise.reject(new Error('cancelled')) : get(options);
+    }""")
+    press(ann, "Approve all")
+    see(ann, "prompt was cancelled")
+    assert [caller.get(url + each["result"]).status_code for each in waiting] == [202] * 3
+    press(ann, "Approve all")
+    see(ann, "3 votes have been recorded")
+    assert [caller.get(url + each["result"]).status_code for each in waiting] == [200] * 3
+    return waiting[2]["request"]
+
+
+def deny_a_run(carried_out):
+    """A request that ends between two votes stops the approval, and the rest can still be denied."""
+    caller = job(818)
+    ids = [caller.post(url + "/api/v1/keys/release/sign", json={"data": b64(data)}).json()["request"] for data in (b"1", b"2", b"3")]
+
+    def withdraw_first(vote):
+        caller.delete(f"{url}/api/v1/requests/{ids[1]}").raise_for_status()
+        vote.continue_()
+
+    ann.goto(f"{url}/#/requests/" + ",".join([*ids, carried_out]))
+    see(ann, "Approving takes 3 prompts")
+    ann.route(f"**/{ids[1]}/votes", withdraw_first, times=1)
+    press(ann, "Approve all")
+    see(ann, "your vote was cast only on request 1.")
+    see(ann, "Request 2 has ended without approval")
+    browser.errors[:] = [error for error in browser.errors if not error.endswith(f"{ids[1]}/votes")]
+    photograph(ann, "roles-run-stopped")
+    press(ann, "Deny all")
+    see(ann, "2 votes have been recorded")
+    states = [caller.get(f"{url}/api/v1/requests/{each}").json()["state"] for each in ids]
+    assert states == ["denied", "superseded", "denied"], states
+
+
 def deny_the_largest_set():
     files = {"../x": b"x", "<b>": b"b", "<img src=x> \u202e" + "W" * 200: b"w"}
     files |= {f"part-{number}.bin": b"%d" % number for number in range(997)}
@@ -311,6 +380,7 @@ with Machine("backup.to = {home}/place") as machine, sync_playwright() as playwr
     walk_the_menus()
     tell_requests_apart()
     approve_a_set()
+    deny_a_run(approve_a_run())
     deny_the_largest_set()
     machine.sh("ferrohsm key generate --type aes:256 --label saved --pin env:PIN")
     before_the_suspension = datetime.datetime.now(datetime.UTC).isoformat()

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.RequestLink;
 import org.ferrohsm.core.governance.ApproverFiles;
+import org.ferrohsm.rest.boot.ServiceInThisJvm;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -167,6 +169,29 @@ class SittingTest extends SignedFilesFixture {
         assertEquals(List.of(), votes(ids.get(3), "approver"));
     }
 
+    @Test
+    void after_a_broken_connection_the_same_command_casts_the_rest() throws IOException {
+        List<String> ids = List.of(ask("each", "a"), ask("each", "b"), ask("each", "c"));
+        ServiceInThisJvm other = new ServiceInThisJvm(node.environment(), Clock.systemUTC());
+        Answer broken = node.watch(
+                remark -> {
+                    if (remark.contains(ids.get(0) + " is pending")) {
+                        Answer.of(() -> {
+                                    other.close();
+                                    return other;
+                                })
+                                .succeeded();
+                    }
+                },
+                "approval approve {} --key {} --passphrase env:PHRASE",
+                other.url().replace("127.0.0.1", "localhost") + RequestLink.PATH + String.join(",", ids),
+                node.file("ann.key"));
+        assertSays(
+                13, broken, ids.get(0) + ": cast", ids.get(1) + ": sent, but not confirmed", ids.get(2) + ": not sent");
+        assertSays(0, as("ann", "approve {}", link() + String.join(",", ids)), "approve 2 requests");
+        ids.forEach(id -> assertEquals(List.of("ann"), votes(id, "approver")));
+    }
+
     @ParameterizedTest
     @MethodSource("ways")
     void a_denial_succeeds_only_if_it_stops_every_request(String way) throws IOException {
@@ -214,6 +239,19 @@ class SittingTest extends SignedFilesFixture {
         file("b", "something else");
         assertSays(0, as("ann", "deny {} --file {}", other, folder));
         assertEquals(List.of("My comparison did not match."), votes(other, "comment"));
+    }
+
+    @Test
+    void a_vote_that_is_signed_without_a_network_says_it_too() {
+        String id = web.post("keys/each/sign", "{'data':'AAAA'}")
+                .json()
+                .path("request")
+                .asText();
+        node.run("approval export {} --out {}", id, folder.resolve("request")).succeeded();
+        as("ann", "sign {} --out {}", folder.resolve("request"), folder.resolve("vote"))
+                .succeeded();
+        node.run("approval import {}", folder.resolve("vote")).succeeded();
+        assertEquals(List.of("I did not compare the data."), votes(id, "comment"));
     }
 
     @Test

@@ -63,7 +63,7 @@ public final class Router {
             Pattern.compile(";|/\\.\\.?(/|$)|%(2[d-f]|3[0-9]|[46][1-9a-f]|[57][0-9a]|5f)", Pattern.CASE_INSENSITIVE);
 
     /** A link to a page, whose # a mail or chat program has escaped. */
-    private static final Pattern ESCAPED_LINK = Pattern.compile("/%23/(invitation|requests)/[\\w.%-]+");
+    private static final Pattern ESCAPED_LINK = Pattern.compile("/%23/(invitation|requests)/[\\w.,%-]+");
 
     /** More than any route has. The rest of a longer path stays in one piece, which matches nothing. */
     private static final int MAX_SEGMENTS = 16;

@@ -16,7 +16,7 @@ public final class StaticFiles {
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'";
 
     private static final String SCRIPTS =
-            "app api dom words session signin invitation passkey attestation requests request job comparison filecheck filelist checksums match meaning mu policy people keys key audit status";
+            "app api dom words session signin invitation passkey attestation requests request sitting job comparison filecheck filelist checksums match meaning mu policy people keys key audit status";
 
     private StaticFiles() {}
 

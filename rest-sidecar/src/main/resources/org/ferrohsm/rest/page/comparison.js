@@ -17,29 +17,47 @@ const STATEMENTS = {
   excusable: 'My comparison did not match. ',
   excused: 'My comparison did not match, and I decided without it. ',
 };
+const LONGEST_COMMENT = 200;
 
 /**
- * @param {string} id the request's
- * @param {HTMLButtonElement} approve
- * @param {HTMLInputElement} comment
+ * @param {{ id: string, state: string }} request
+ * @param {(before: string) => void} changed is called after each finding, with the statement of the one before
  */
-export function comparisonOf(id, approve, comment) {
+export function comparisonOf({ id, state }, changed) {
   const key = `mismatch ${id}`;
   const mismatch = () => /** @type {Finding | null} */ (localStorage.getItem(key));
-  const forget = () => localStorage.removeItem(key);
-  let statement = '';
+  if (!['pending', 'approved'].includes(state)) localStorage.removeItem(key);
+  let finding = mismatch();
+  const statement = () => finding ? STATEMENTS[finding] : '';
 
-  /** @param {Finding} finding */
-  function report(finding) {
-    const differs = finding === 'differs' || finding === 'excusable';
-    approve.disabled = differs || finding === 'comparing';
-    if (differs) localStorage.setItem(key, finding);
-    else if (finding !== 'comparing') forget();
-    comment.value = STATEMENTS[finding] + comment.value.replace(statement.trim(), '').trimStart();
-    statement = STATEMENTS[finding];
+  function result() {
+    if (finding === 'differs' || finding === 'excusable') return 'differs';
+    if (finding === 'comparing') return finding;
+    return !finding || finding === 'excused' ? 'none' : 'matches';
   }
 
-  const earlier = mismatch();
-  if (earlier) report(earlier);
-  return { report, mismatch, forget };
+  /** @param {Finding} next */
+  function report(next) {
+    const before = statement();
+    finding = next;
+    if (result() === 'differs') localStorage.setItem(key, next);
+    else if (next !== 'comparing') localStorage.removeItem(key);
+    changed(before);
+  }
+
+  /**
+   * The comment that is signed. It begins with the statement, also if the approver has deleted that. The command has the same in
+   * VoteComment.java.
+   * @param {string} verdict
+   * @param {string} typed
+   * @param {boolean} isComparable
+   */
+  function comment(verdict, typed, isComparable) {
+    const start = statement() || (verdict === 'approve' && isComparable ? 'I did not compare the data. ' : '');
+    const text = (start + typed.replace(start.trim(), '')).replace(/[\s\p{C}]+/gu, ' ').trim();
+    if (text.length > LONGEST_COMMENT) throw new Error(`Your comment follows the result of your comparison. Shorten it to ${LONGEST_COMMENT - start.length} characters.`);
+    return text;
+  }
+
+  return { report, mismatch, statement, result, comment, blocks: () => ['differs', 'comparing'].includes(result()) };
 }

@@ -3,7 +3,7 @@
 // Compares a file or its checksum with the data of a request. Nothing leaves the browser.
 
 import { fromHex } from './api.js';
-import { action, fill, h, note, quoted } from './dom.js';
+import { action, fill, h, note, plain, quoted } from './dom.js';
 import { matchChecksum, matchFile, takesDigest } from './match.js';
 
 /**
@@ -23,7 +23,7 @@ const agreement = (request, what, why) => ['encrypt', 'decrypt'].includes(reques
   : note('done', '✓ The data matches ', what, '.', why ? ` ${why}` : '');
 
 /**
- * The controls for the comparison.
+ * The controls for the comparison, and a way to look for the data among files that were chosen elsewhere.
  * @param {Approval} request
  * @param {Comparison} last
  */
@@ -61,6 +61,22 @@ export function fileCheck(request, last) {
     else showMismatch(what, isExcusable, why);
   }
 
+  /**
+   * The request names no file, so any of them may be the one. A file that the browser cannot read does not match.
+   * @param {Promise<File[]>} given
+   * @returns {Promise<Match>}
+   */
+  async function matchAny(given) {
+    /** @type {Match} */
+    let best = { matches: false };
+    for (const each of await given.catch(() => [])) {
+      const match = await matchFile(request, each).catch(() => best);
+      if (match.matches) return { matches: true, why: `It is “${plain(each.name)}”. ${match.why ?? ''}` };
+      if (match.why) best = match;
+    }
+    return best;
+  }
+
   function excuse() {
     latest++;
     last.report('excused');
@@ -78,11 +94,12 @@ export function fileCheck(request, last) {
     return report(matchChecksum(request, fromHex(hex)), 'this checksum', 'checksums');
   });
   if (last.mismatch()) showMismatch('what you compared earlier', last.mismatch() === 'excusable');
-  return [
+  const controls = [
     h('label', 'Drop or choose the file you expect. It is not uploaded.', file),
     // On a phone, the checksum from a build log is easier to get than the file.
     takesDigest(request) && h('details.fine', h('summary', 'I only have its checksum'),
       h('form', { onsubmit }, h('label', 'Checksum, such as SHA-256', checksum), h('button', 'Compare'))),
     outcome,
   ];
+  return { controls, findAmong: (/** @type {Promise<File[]>} */ given) => report(matchAny(given), 'one of your files', 'file') };
 }

@@ -98,7 +98,7 @@ function controls(report, list) {
   return [
     h('p.fine', isOne ? 'Drop the file that you expect here' : 'Drop the files that you expect here',
       list.tr ? '. A checksum will not do.' : isOne ? ', or a file with its checksum.' : ', their folder, or a file of checksums.', ' Nothing is uploaded.'),
-    h('div.actions', h('label.choose', isOne ? 'Choose a file' : 'Choose files', files), !isOne && h('label.choose', 'Choose a folder', folder)),
+    h('div.actions', h('label.choose', isOne ? 'Choose a file' : 'Choose files', files), h('label.choose', 'Choose a folder', folder)),
     !list.tr && h('details.fine', h('summary', isOne ? 'Paste its checksum' : 'Paste their checksums'),
       h('form', { onsubmit }, h('label', `Checksums, as ${list.hash}sum prints them`, pasted), h('button', 'Compare'))),
   ];

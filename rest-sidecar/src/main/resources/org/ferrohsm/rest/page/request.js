@@ -26,7 +26,8 @@ import { backLink, capital, checksumBlock, count, difference, said, sentence } f
  *   votes: { approver: string, verdict: Verdict, time: string, comment?: string }[],
  *   allowsPasskeys: boolean, passkeys: { person: string, origin: string, id: string }[],
  * }} Approval
- * @typedef {{ me: Me, outcome: HTMLElement, approve: HTMLButtonElement, comment: HTMLInputElement, comparison: Comparison, submit: (seen: Approval, send: () => Promise<unknown>, done: string) => Promise<void> }} Desk
+ * @typedef {{ files: HTMLElement | false, check: ReturnType<typeof fileCheck> | false }} Checks
+ * @typedef {{ me: Me, outcome: HTMLElement, approve: HTMLButtonElement, comment: HTMLInputElement, comparison: Comparison, isComparable: boolean, submit: (seen: Approval, send: () => Promise<unknown>, done: string) => Promise<void> }} Desk
  */
 
 const STATES = {
@@ -42,6 +43,7 @@ const VERDICTS = { approve: ['done', 'approved'], deny: ['failed', 'denied'], re
 /** @type {Record<string, string>} */
 const RESTORE_TITLES = { Source: 'What was restored', Undone: 'What it has undone', Ended: 'What it has ended', Unknown: 'What else it may have undone', 'To do': 'What to do' };
 const RECORDED = 'Your vote has been recorded.';
+export const MISMATCH_ELSEWHERE = 'Your comparison in another tab did not match, so nothing was signed. Compare again, or deny.';
 
 /** @param {Approval} request */
 const isReviewed = ({ operation, state }) => operation === 'review' && state === 'approved';
@@ -159,28 +161,37 @@ function withoutPasskey(request, me) {
 }
 
 /**
+ * The reader's passkeys that count for a request on this site.
+ * @param {Approval} request
+ * @param {Me} me
+ */
+export const passkeysOf = (request, me) => request.passkeys.filter(key => key.origin === location.origin && me.owners.includes(key.person));
+
+/** @param {HTMLInputElement} input */
+export const commentField = input => h('label.comment', 'Comment (optional, goes on record after what you have compared)', input);
+
+/**
  * @param {Approval} request
  * @param {Desk} desk
  */
-function passkeyButtons(request, { me, outcome, approve, comment, comparison, submit }) {
-  const passkeys = request.passkeys.filter(key => key.origin === location.origin && me.owners.includes(key.person));
+function passkeyButtons(request, { me, outcome, approve, comment, comparison, isComparable, submit }) {
+  const passkeys = passkeysOf(request, me);
   /** @param {Verdict} verdict */
   const vote = verdict => action(outcome, async () => {
-    if (verdict === 'approve' && comparison.mismatch()) throw new Error('Your comparison in another tab did not match, so nothing was signed. Compare again, or deny.');
-    const signed = await signVote(request, verdict, passkeys, comment.value.replace(/[\s\p{C}]+/gu, ' ').trim());
+    if (verdict === 'approve' && comparison.mismatch()) throw new Error(MISMATCH_ELSEWHERE);
+    const signed = await signVote(request, verdict, passkeys, comparison.comment(verdict, comment.value, isComparable));
     await submit(request, () => api(`requests/${request.id}/votes`, 'POST', signed), RECORDED);
     comment.value = '';
   });
-  const commentField = h('label.comment', 'Comment (optional, goes on record)', comment);
   if (!canUsePasskeys()) return note('pending', 'This browser cannot use passkeys. Open this page in another browser, or vote with your key file.');
   if (passkeys.length === 0) return withoutPasskey(request, me);
   if (request.state === 'approved') {
-    return [h('p', 'The requester can now go ahead. Until they do, you can still stop it.'), commentField,
+    return [h('p', 'The requester can now go ahead. Until they do, you can still stop it.'), commentField(comment),
       h('div.actions', h('button.danger', { onclick: vote('revoke') }, 'Revoke the approval'))];
   }
-  if (request.role === 'voted') return [commentField, h('div.actions', h('button.danger', { onclick: vote('deny') }, 'Deny instead'))];
+  if (request.role === 'voted') return [commentField(comment), h('div.actions', h('button.danger', { onclick: vote('deny') }, 'Deny instead'))];
   approve.onclick = vote('approve');
-  return [commentField, h('div.actions.decide', h('button.danger', { onclick: vote('deny') }, 'Deny'), approve),
+  return [commentField(comment), h('div.actions.decide', h('button.danger', { onclick: vote('deny') }, 'Deny'), approve),
     h('p.quiet.fine', 'You approve this request only. One denial closes it for everyone.')];
 }
 
@@ -237,6 +248,47 @@ async function filesOf({ id, operation, mechanism }, comparison) {
 }
 
 /**
+ * The controls that compare a request with the approver's own files.
+ * @param {Approval} request
+ * @param {Comparison} comparison
+ * @returns {Promise<Checks>}
+ */
+export async function checksOf(request, comparison) {
+  const files = await filesOf(request, comparison);
+  return { files, check: !files && Boolean(mayBeAboutAFile(request)) && fileCheck(request, comparison) };
+}
+
+/**
+ * @param {string} id
+ * @returns {Promise<Approval>}
+ */
+export const loadRequest = id => api(`approvals/${encodeURIComponent(id)}`);
+
+/** @param {Approval} request */
+export const requester = request => [askedBy(request), h('strong', sentence(request.askedBy)), ', ', time(request.opened), ' ', h('span.fine.exact', '(', clock(request.opened), ')')];
+
+/**
+ * All that an approver reads before a vote, below the headline.
+ * @param {Approval} request
+ * @param {Checks} checks
+ */
+export const requestFacts = (request, { files, check }) => [
+  section(null, facts({
+    State: [stateBadge(request), whyClosed(request) && h('div', whyClosed(request), '.')],
+    From: request.origin && [request.job ? jobFacts(request.job) : sentence(request.origin), h('div.quiet.fine', 'Checked by the service.')],
+    Says: request.purpose && [said(request.purpose), h('div.quiet.fine', 'Their own words, not checked.')],
+    Checksum: request.checksum && [checksumBlock(request.checksum), h('div.quiet.fine', `Of what is signed. Compare it with sha${4 * request.checksum.length}sum of your file.`)],
+    Data: check && check.controls,
+    Votes: votes(request, Boolean(files || check)),
+    Time: deadline(request),
+  })),
+  files,
+  isOfRestore(request) && restoreFacts(request),
+  request.unreadable && note('failed', 'Do not approve this: its changes cannot be shown. ', sentence(capital(request.unreadable)), '.'),
+  request.difference.length > 0 && section('What changes', difference(request.difference)),
+];
+
+/**
  * @param {Me} me
  * @param {string} id
  * @param {string} list the address of the list that the reader came from
@@ -246,14 +298,19 @@ export async function requestPage(me, id, list) {
   const missing = h('span');
   const approve = h('button.primary', 'Approve with passkey');
   const comment = h('input', { maxLength: 200, autocomplete: 'off' });
-  const load = () => api(`approvals/${encodeURIComponent(id)}`);
-  /** @type {Approval} */
+  const load = () => loadRequest(id);
   let shown = await load();
-  const comparison = comparisonOf(shown.id, approve, comment);
-  if (!isOpen(shown)) comparison.forget();
+  const comparison = comparisonOf(shown, showFinding);
   // These outlast a new vote, with what the approver has compared.
-  const files = await filesOf(shown, comparison);
-  const check = !files && mayBeAboutAFile(shown) && fileCheck(shown, comparison);
+  const checks = await checksOf(shown, comparison);
+  const isComparable = Boolean(checks.files || checks.check);
+  showFinding('');
+
+  /** @param {string} before the statement that the comment may still begin with */
+  function showFinding(before) {
+    approve.disabled = comparison.blocks();
+    comment.value = comparison.statement() + comment.value.replace(before.trim(), '').trimStart();
+  }
 
   /** @type {Desk['submit']} */
   async function submit({ state }, send, done) {
@@ -270,22 +327,10 @@ export async function requestPage(me, id, list) {
     fill(missing, request.missing && [sentence(capital(request.missing)), '. ']);
     return h('div.column',
       backLink(list, 'Approvals'),
-      heading(sentence(request.headline), [askedBy(request), h('strong', sentence(request.askedBy)), ', ', time(request.opened), ' ', h('span.fine.exact', '(', clock(request.opened), ')')]),
-      section(null, facts({
-        State: [stateBadge(request), whyClosed(request) && h('div', whyClosed(request), '.')],
-        From: request.origin && [request.job ? jobFacts(request.job) : sentence(request.origin), h('div.quiet.fine', 'Checked by the service.')],
-        Says: request.purpose && [said(request.purpose), h('div.quiet.fine', 'Their own words, not checked.')],
-        Checksum: request.checksum && [checksumBlock(request.checksum), h('div.quiet.fine', `Of what is signed. Compare it with sha${4 * request.checksum.length}sum of your file.`)],
-        Data: check,
-        Votes: votes(request, Boolean(files || check)),
-        Time: deadline(request),
-      })),
-      files,
-      isOfRestore(request) && restoreFacts(request),
-      request.unreadable && note('failed', 'Do not approve this: its changes cannot be shown. ', sentence(capital(request.unreadable)), '.'),
-      request.difference.length > 0 && section('What changes', difference(request.difference)),
+      heading(sentence(request.headline), requester(request)),
+      requestFacts(request, checks),
       outcome,
-      isOpen(request) && decision(request, { me, outcome, approve, comment, comparison, submit }),
+      isOpen(request) && decision(request, { me, outcome, approve, comment, comparison, isComparable, submit }),
       technical(me, request));
   });
   return page;

@@ -5,6 +5,7 @@
 import { api } from './api.js';
 import { address, command, empty, filters, h, heading, live, pager, plain, quoted, section, time } from './dom.js';
 import { askedBy, expires, requestPage, stateBadge, whyClosed } from './request.js';
+import { sittingPage } from './sitting.js';
 import { backLink, capital, count, sentence } from './words.js';
 
 /**
@@ -101,7 +102,11 @@ function list(me, query) {
 
 /**
  * @param {Me} me
- * @param {string} id
+ * @param {string} id one request's, or several with commas between them
  * @param {URLSearchParams} query
  */
-export const requestsPage = (me, id, query) => id ? requestPage(me, id, lastList) : list(me, query);
+export function requestsPage(me, id, query) {
+  const ids = [...new Set(id.toLowerCase().split(','))];
+  if (ids.length > 1) return sittingPage(me, ids, lastList);
+  return id ? requestPage(me, ids[0], lastList) : list(me, query);
+}

@@ -45,7 +45,7 @@ export function signInPage(done) {
     await done();
   });
   return h('div.narrow',
-    h('h1', location.hash.startsWith('#/requests/') ? 'Sign in to review this request' : 'Sign in'),
+    h('h1', location.hash.startsWith('#/requests/') ? `Sign in to review ${/,\w/.test(location.hash) ? 'these requests' : 'this request'}` : 'Sign in'),
     canUsePasskeys()
       ? [h('p', 'Signing in approves nothing. This browser stays signed in for 30 days.'),
         h('div.actions', h('button.primary', { onclick }, 'Sign in with passkey')), outcome]

@@ -193,8 +193,8 @@ class JobRequestsTest {
     @Test
     void a_link_with_an_escaped_hash_leads_to_its_page() {
         assertEquals(
-                "/#/requests/3f0c",
-                site.with("").get("/%23/requests/3f0c").expect(303).header("Location"));
+                "/#/requests/3f0c,91ab",
+                site.with("").get("/%23/requests/3f0c,91ab").expect(303).header("Location"));
         site.with("").get("/%23/other/3f0c").expect(404);
     }
 
