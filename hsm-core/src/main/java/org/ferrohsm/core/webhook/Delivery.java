@@ -54,10 +54,10 @@ final class Delivery {
         return MESSAGES_PER_MINUTE - (Math.abs(now - minuteStart) < MINUTE ? messagesInMinute : 0);
     }
 
-    /** Fixes the next message: the oldest notice, or all if there are too many or they were held back. */
-    List<Notice> begin(List<Notice> waiting, long now) {
+    /** Fixes the next message: the oldest {@code together} notices, or all if there are too many or they were held back. */
+    List<Notice> begin(List<Notice> waiting, int together, long now) {
         boolean held = messagesInMinute >= MESSAGES_PER_MINUTE && now - minuteStart < 2 * MINUTE;
-        List<Notice> message = held || waiting.size() > room(now) ? waiting : waiting.subList(0, 1);
+        List<Notice> message = held || waiting.size() - together >= room(now) ? waiting : waiting.subList(0, together);
         if (room(now) == MESSAGES_PER_MINUTE) {
             minuteStart = now;
             messagesInMinute = 0;

@@ -9,6 +9,7 @@ import java.util.UUID;
 import org.ferrohsm.audit.log.LogEntries;
 import org.ferrohsm.audit.record.AuditText;
 import org.ferrohsm.audit.search.EventLog;
+import org.ferrohsm.core.admin.RequestLink;
 import org.ferrohsm.core.admin.WebhookOperations.Message;
 import org.ferrohsm.core.admin.WebhookOperations.Notice;
 import org.ferrohsm.core.admin.WebhookOperations.Webhook;
@@ -25,12 +26,16 @@ final class Feed {
     private static final int MAX_IN_SUMMARY = 200;
     private static final int MAX_COUNTED = 1000;
 
+    /** How long a chat's message about a CI job waits for more of that job, in milliseconds. */
+    private static final long GATHERING = 5000;
+
     private final UncheckedStore store;
     private final LogEntries entries;
     private final EventLog events;
     private final UUID token;
     private final StoreEntry<Delivery> entry;
     private final long since;
+    private final boolean isChat;
 
     /** No notice is between the stored position and this record. It saves a write each time that nothing has happened. */
     private volatile Quiet quiet = new Quiet(-1, 0);
@@ -46,6 +51,7 @@ final class Feed {
                 .inStore(id(token, row))
                 .as(EntryCodec.cbor(Delivery::encode, Delivery::decode));
         this.since = row.since();
+        this.isChat = !row.webhook().format().equals("json");
     }
 
     /** Tells the feeds of a store apart. */
@@ -70,6 +76,11 @@ final class Feed {
                 return Optional.empty();
             }
         }
+        List<Notice> ofJob =
+                isChat && !again && !waiting.notices().isEmpty() ? Notice.ofOneJob(waiting.notices()) : List.of();
+        if (ofJob.size() == waiting.notices().size() && mayGrow(ofJob, now)) {
+            return Optional.empty();
+        }
         return store.write(tx -> {
             Delivery delivery = load(tx);
             if (!Arrays.equals(delivery.encode(), seen.encode())) {
@@ -77,7 +88,8 @@ final class Feed {
             }
             Optional<Message> message = Optional.empty();
             if (!waiting.notices().isEmpty()) {
-                List<Notice> notices = again ? waiting.notices() : delivery.begin(waiting.notices(), now);
+                List<Notice> notices =
+                        again ? waiting.notices() : delivery.begin(waiting.notices(), Math.max(1, ofJob.size()), now);
                 delivery.takeLease(now);
                 message = Optional.of(new Message(id(tx, delivery), label, notices, delivery.lease));
             } else if (again) {
@@ -89,6 +101,13 @@ final class Feed {
             entries.save(tx, entry, delivery);
             return message;
         });
+    }
+
+    /** Only time ends the wait, so a job that dies before its last request is told all the same. */
+    private static boolean mayGrow(List<Notice> ofJob, long now) {
+        return !ofJob.isEmpty()
+                && ofJob.size() < RequestLink.MOST
+                && Math.abs(now - ofJob.get(ofJob.size() - 1).event().time()) < GATHERING;
     }
 
     private String id(StoreReader tx, Delivery delivery) {

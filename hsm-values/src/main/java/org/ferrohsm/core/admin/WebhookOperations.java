@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.ferrohsm.core.admin.AuditEvents.Event;
+import org.ferrohsm.core.admin.AuditEvents.EventRecord;
+import org.ferrohsm.core.admin.ServiceOperations.RecordDetail;
 
 /** Messages to other systems about what the audit log records (docs/spec/webhooks.md). Times are in milliseconds since 1970. */
 public interface WebhookOperations {
@@ -46,7 +48,33 @@ public interface WebhookOperations {
     }
 
     /** An event to be told. It comes without its records. */
-    record Notice(NoticeType type, Event event) {}
+    record Notice(NoticeType type, Event event) {
+        /** A detail of the record that opened the notice's request. */
+        public Optional<String> opening(String name) {
+            return event.records().stream()
+                    .map(EventRecord::info)
+                    .filter(record -> record.operation().equals("APPROVAL_REQUEST"))
+                    .flatMap(record -> record.details().stream())
+                    .filter(detail -> detail.name().equals(name))
+                    .map(RecordDetail::value)
+                    .findFirst();
+        }
+
+        /** The notices at the start of a list that say the same of requests of one CI job, as many as one link takes. */
+        public static List<Notice> ofOneJob(List<Notice> notices) {
+            Notice first = notices.get(0);
+            Optional<String> job = first.opening("origin");
+            return notices.stream()
+                    .takeWhile(each -> job.isPresent()
+                            && each.type == first.type
+                            && each.type != NoticeType.EMERGENCY
+                            && each.type != NoticeType.CHANGE_MADE
+                            && each.event.actor().equals(first.event.actor())
+                            && each.opening("origin").equals(job))
+                    .limit(RequestLink.MOST)
+                    .toList();
+        }
+    }
 
     /**
      * What is to be posted: one notice, or a summary of several.

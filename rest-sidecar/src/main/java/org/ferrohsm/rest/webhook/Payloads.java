@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.ferrohsm.core.admin.AuditEvents.Event;
-import org.ferrohsm.core.admin.AuditEvents.EventRecord;
 import org.ferrohsm.core.admin.AuditEvents.Phrase;
 import org.ferrohsm.core.admin.FindingOperations.Finding;
 import org.ferrohsm.core.admin.FindingOperations.FindingMessage;
 import org.ferrohsm.core.admin.JobOrigin;
-import org.ferrohsm.core.admin.ServiceOperations.RecordDetail;
+import org.ferrohsm.core.admin.RequestLink;
 import org.ferrohsm.core.admin.WebhookOperations.Message;
 import org.ferrohsm.core.admin.WebhookOperations.Notice;
 import org.ferrohsm.core.admin.WebhookOperations.NoticeType;
@@ -127,31 +127,25 @@ record Payloads(String base) {
                 .put("key", cut(event.key()))
                 .put("url", link(List.of(notice)));
         event.request().ifPresent(id -> data.put("request", id.toString()));
-        opening(notice, "origin").ifPresent(origin -> data.put("origin", origin));
+        notice.opening("origin").ifPresent(origin -> data.put("origin", origin));
         run(notice).ifPresent(url -> data.put("runUrl", url));
         event.detail("comment").ifPresent(comment -> data.put("comment", comment));
         return data.set("approvers", Json.texts(event.approvers()));
     }
 
-    /** A detail of the record that opened the notice's request. */
-    private static Optional<String> opening(Notice notice, String name) {
-        return notice.event().records().stream()
-                .map(EventRecord::info)
-                .filter(record -> record.operation().equals("APPROVAL_REQUEST"))
-                .flatMap(record -> record.details().stream())
-                .filter(detail -> detail.name().equals(name))
-                .map(RecordDetail::value)
-                .findFirst();
+    /** Whether the notices are few and alike enough to share a link and an origin. */
+    private static boolean belongTogether(List<Notice> notices) {
+        return notices.size() == 1 || Notice.ofOneJob(notices).size() == notices.size();
     }
 
     private static Optional<String> run(Notice notice) {
-        return opening(notice, "url").filter(JobOrigin::isLink);
+        return notice.opening("url").filter(JobOrigin::isLink);
     }
 
     /** Each link's address by its text. */
     private Map<String, String> links(Message message) {
         Map<String, String> links = new LinkedHashMap<>(Map.of(linkText(message), link(message.notices())));
-        if (message.notices().size() == 1) {
+        if (belongTogether(message.notices())) {
             run(message.notices().get(0)).ifPresent(url -> links.put("Open the run", url));
         }
         return links;
@@ -229,21 +223,23 @@ record Payloads(String base) {
         message.notices().stream()
                 .sorted(Comparator.comparing(Notice::type))
                 .limit(LINES_IN_SUMMARY)
-                .forEach(notice -> lines.add(notice.event().sentence()));
-        if (message.notices().size() == 1) {
-            Notice notice = message.notices().get(0);
-            opening(notice, "origin")
+                .forEach(each -> lines.add(each.event().sentence()));
+        if (message.notices().size() > LINES_IN_SUMMARY) {
+            lines.add(List.of(Phrase.words("and " + (message.notices().size() - LINES_IN_SUMMARY) + " more")));
+        }
+        Notice notice = message.notices().get(0);
+        if (belongTogether(message.notices())) {
+            notice.opening("origin")
                     .map(origin -> new JobOrigin(origin).line())
                     .ifPresent(line -> lines.add(List.of(Phrase.words("From "), Phrase.quoted(line))));
+        }
+        if (message.notices().size() == 1) {
             // The sentence has the comment of a denial.
             notice.event()
                     .detail("comment")
                     .filter(comment -> notice.type() != NoticeType.REQUEST_DENIED)
                     .ifPresent(
                             comment -> lines.add(List.of(Phrase.words("The last vote says "), Phrase.quoted(comment))));
-        }
-        if (message.notices().size() > LINES_IN_SUMMARY) {
-            lines.add(List.of(Phrase.words("and " + (message.notices().size() - LINES_IN_SUMMARY) + " more")));
         }
         return lines;
     }
@@ -271,8 +267,10 @@ record Payloads(String base) {
         if (notices.stream().noneMatch(notice -> notice.event().request().isPresent())) {
             return base + "/#/audit";
         }
-        return base + "/#/requests"
-                + (notices.size() == 1 ? "/" + notices.get(0).event().request().orElseThrow() : "");
+        List<UUID> ids = notices.stream()
+                .flatMap(notice -> notice.event().request().stream())
+                .toList();
+        return belongTogether(notices) ? RequestLink.to(base, ids).get(0) : base + "/#/requests";
     }
 
     private String linkText(Message message) {

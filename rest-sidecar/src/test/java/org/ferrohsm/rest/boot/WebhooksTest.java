@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -304,6 +305,7 @@ class WebhooksTest {
                     .post("keys/release/sign", "{'data':'%s'}", data)
                     .expect(202)
                     .text("request");
+            site.pass(Duration.ofSeconds(5));
             List<Post> sent = send();
             assertEquals(4, sent.size());
             for (Post post : sent) {
@@ -317,6 +319,59 @@ class WebhooksTest {
                         .forEach(part -> assertTrue(body.contains(part), body));
             }
         }
+    }
+
+    @Test
+    void a_chat_gets_one_message_with_one_link_for_the_requests_of_a_job() throws Exception {
+        Forge forge = new Forge(site, folder.resolve("..").normalize());
+        forge.add(Forge.client("job", Forge.GITHUB, "'claims': {'repository': 'acme/app'}"));
+        add("json");
+        add("mattermost");
+        govern();
+        send();
+        BiFunction<String, String, String> ask = (run, data) -> forge.github("run_id", run)
+                .post("keys/release/sign", "{'data':'%s'}", data)
+                .expect(202)
+                .text("request");
+        List<String> ids = new ArrayList<>();
+        for (String data : List.of("AAAA", "BBBB", "CCCC")) {
+            ids.add(ask.apply("1", data));
+            site.pass(Duration.ofSeconds(2));
+            assertEquals(List.of("/json"), send().stream().map(Post::path).toList());
+        }
+        String link = "/#/requests/" + String.join(",", ids) + ")";
+        String ofAnotherRun = ask.apply("2", "DDDD");
+        assertOneInChat("3 requests for approval", link, "From `", "/actions/runs/1/");
+
+        status.set(500);
+        site.pass(Duration.ofSeconds(5));
+        assertOneInChat("1 request for approval", "/#/requests/" + ofAnotherRun + ")");
+        status.set(200);
+        for (Person person : List.of(ann, bob)) {
+            ids.forEach(id -> person.vote(id, Verdict.APPROVE).expect(200));
+        }
+        site.pass(Duration.ofSeconds(5));
+        assertEquals(
+                2,
+                send().stream().filter(post -> post.path.equals("/mattermost")).count());
+        assertTrue(lastInChat().contains("3 requests approved") && lastInChat().contains(link), lastInChat());
+    }
+
+    private void assertOneInChat(String... parts) {
+        assertEquals(
+                1,
+                send().stream().filter(post -> post.path.equals("/mattermost")).count());
+        List.of(parts).forEach(part -> assertTrue(lastInChat().contains(part), lastInChat()));
+    }
+
+    private String lastInChat() {
+        return posts.stream()
+                .filter(post -> post.path.equals("/mattermost"))
+                .reduce((earlier, later) -> later)
+                .orElseThrow()
+                .json()
+                .get("text")
+                .asText();
     }
 
     @Test
