@@ -8,6 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayOutputStream;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -98,14 +99,23 @@ public record FileSigner(BatchSigning signing, OpenPgpCertificates certificates,
                         .map(file -> details(order, file, claims.get(file.name())))
                         .toList(),
                 false);
-        return signing.sign(
+        // The same files in another order are the same request, so a set that a rule keeps must not depend on the
+        // order.
+        List<Integer> byName = IntStream.range(0, jobs.size())
+                .boxed()
+                .sorted(Comparator.comparing(i -> listed.get(i).name()))
+                .toList();
+        List<byte[]> signatures = signing.sign(
                 session,
                 session.access().stored(key),
                 method.call(),
                 issuer.isPresent() ? SignedFormat.OPENPGP : SignedFormat.BARE,
-                jobs.stream().map(Job::input).toList(),
+                byName.stream().map(i -> jobs.get(i).input).toList(),
                 batch,
-                (i, signature) -> jobs.get(i).output.apply(signature));
+                (i, signature) -> jobs.get(byName.get(i)).output.apply(signature));
+        return IntStream.range(0, jobs.size())
+                .mapToObj(i -> signatures.get(byName.indexOf(i)))
+                .toList();
     }
 
     /** The claim for each name. A format whose signature goes inside the file takes only claims, and no other takes any. */

@@ -235,6 +235,12 @@ class KeptSignaturesTest {
 
         assertArrayEquals(first.toArray(), again.toArray());
         assertTrue(certificate.key().hasSigned(new ByteArrayInputStream(new byte[2]), again.get(1)));
+        List<byte[]> swapped = hsm.files()
+                .sign(
+                        session,
+                        object,
+                        new SignFiles(SignatureFormat.OPENPGP, "sha256", false, List.of(files.get(1), files.get(0))));
+        assertArrayEquals(new byte[][] {first.get(1), first.get(0)}, swapped.toArray());
         refused(() -> hsm.files()
                 .sign(session, object, new SignFiles(SignatureFormat.OPENPGP, "sha256", false, files.subList(0, 1))));
     }
