@@ -229,11 +229,14 @@ public final class Governance {
     /** Like {@link #decide}, with the answers of the modules unless they need a message that is not given. */
     public Decision explain(ActivePolicy activePolicy, GovernedAction action, @Nullable Message message) {
         Decision decision = decide(activePolicy, action);
-        return decision instanceof Decision.AsksModules asks
+        Decision answered = decision instanceof Decision.AsksModules asks
                         && (message != null || !action.operation().hasMessage())
                 ? Consultation.of(modules, action, asks.questions(), message, null)
                         .narrow(decision)
                 : decision;
+        return answered instanceof Decision.NeedsApproval needs && needs.terms().keepsSignature() && action.canBeKept()
+                ? answered.noting("the same caller can fetch the same signature again while the approval lasts")
+                : answered;
     }
 
     boolean hasModules(UUID token) {

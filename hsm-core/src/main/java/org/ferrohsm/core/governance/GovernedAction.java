@@ -20,6 +20,7 @@ import org.ferrohsm.core.admin.JobOrigin;
 import org.ferrohsm.core.admin.KeyFingerprint;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.approval.ShownText;
 import org.ferrohsm.core.governance.approval.Subject;
@@ -230,6 +231,18 @@ public record GovernedAction(
 
     public static KeyFacts facts(AttributeSet key) {
         return new KeyFacts(PolicyTags.of(key), key.number(Cka.CKA_CLASS, -1), VersionId.family(key));
+    }
+
+    /**
+     * Whether it is a signature and nothing more, so that a rule can keep its result. A session key is left out, because its revision does
+     * not follow the suspension of its stored copy.
+     */
+    boolean canBeKept() {
+        return operation == GovernedOperation.SIGN
+                && given.operations().isEmpty()
+                && key != null
+                && key.onToken()
+                && key.objectClass() == Cko.CKO_PRIVATE_KEY;
     }
 
     boolean isSplit() {

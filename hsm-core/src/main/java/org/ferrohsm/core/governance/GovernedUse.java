@@ -25,7 +25,6 @@ import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.content.SignedInput;
 import org.ferrohsm.core.governance.module.Message;
 import org.ferrohsm.core.governance.policy.Decision;
-import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.token.PrivateRows;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.store.api.StoreException;
@@ -225,21 +224,13 @@ public final class GovernedUse implements Lease {
         return this;
     }
 
-    /**
-     * Lets a signature be kept and fetched again, where a rule allows that. Its bytes must then come from {@link #result}. A session key is
-     * left out, because its revision does not follow the suspension of its stored copy.
-     */
+    /** Lets a signature be kept and fetched again, where a rule allows that. Its bytes must then come from {@link #result}. */
     public void keptUnder(Supplier<PrivateRows> login) {
         ActivePolicy active = governance.activePolicy(action.token());
-        HsmObject key = action.key();
         if (active != null
-                && key != null
-                && key.onToken()
-                && key.objectClass() == Cko.CKO_PRIVATE_KEY
-                && action.operation() == GovernedOperation.SIGN
-                && action.given().operations().isEmpty()
+                && action.canBeKept()
                 && !isDeferred
-                && active.policy().mayKeepSignatures(GovernedAction.facts(key))) {
+                && active.policy().mayKeepSignatures(GovernedAction.facts(Objects.requireNonNull(action.key())))) {
             keeping = new KeptSignatures.Call(login);
         }
     }

@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -48,7 +49,11 @@ import org.ferrohsm.core.fixture.GovernedToken;
 import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.fixture.KeyUser;
 import org.ferrohsm.core.fixture.SteppedTime;
+import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.core.governance.policy.PolicyDifference;
+import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.governance.policy.PolicyReader;
+import org.ferrohsm.core.governance.policy.PolicyWording;
 import org.ferrohsm.core.openpgp.OpenPgpCertificate;
 import org.ferrohsm.core.service.AwaitedCalls.AwaitedFunction;
 import org.ferrohsm.core.session.AwaitedCall.Completed;
@@ -58,10 +63,12 @@ import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.store.entry.EntryKind;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** ECDSA signatures are random, so equal bytes show that no new one was made. */
+@Tag("slow")
 class KeptSignaturesTest {
     private static final String POLICY = """
             {"ferrohsm-policy": 3, "version": 2, "default": "allow",
@@ -312,6 +319,21 @@ class KeptSignaturesTest {
         assertWrong("[\"sign\"], " + word, "[\"decrypt\"], " + word, "allows \"sign\"");
         assertWrong("\"total\"", word + "\"total\"", "need \"approvals\"");
         assertWrong("\"administration\": {", "\"administration\": {" + word, "not in administration");
+    }
+
+    @Test
+    void the_explanation_the_difference_and_the_policy_in_words_all_say_it() {
+        KeyUser user = new KeyUser(governed.fixture, session);
+        long both = governed.key(session, "both", "again,once");
+        assertTrue(user.explain(key, GovernedOperation.SIGN).reason().contains("same signature again"));
+        assertFalse(user.explain(both, GovernedOperation.SIGN).reason().contains("same signature again"));
+
+        PolicyDocument again = PolicyReader.read(POLICY.getBytes(UTF_8));
+        PolicyDocument once = PolicyReader.read(
+                POLICY.replace(": \"again\",\n", ": \"once\",\n").getBytes(UTF_8));
+        assertTrue(PolicyDifference.between(Optional.of(once), again).toString().contains("same-signature"));
+        assertTrue(PolicyWording.of(again).toString().contains("same signature again"));
+        assertFalse(PolicyWording.of(once).toString().contains("same signature again"));
     }
 
     private static void assertWrong(String right, String wrong, String why) {

@@ -16,10 +16,12 @@ import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.crypto.engine.WebSignature;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that repeat a call under a rule with {@code "same-signature": "again"}. */
+@Tag("slow")
 class SameSignatureTest {
     private static final String POLICY = """
             {"ferrohsm-policy": 3, "version": 1, "default": "allow",
