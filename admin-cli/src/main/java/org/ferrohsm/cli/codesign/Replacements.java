@@ -44,7 +44,6 @@ public final class Replacements implements AutoCloseable {
             } catch (IOException e) {
                 // Some containers do not say which disk a folder is on. Reading or writing the file reports real
                 // faults.
-                continue;
             }
         }
     }
