@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ferrohsm.cli.codesign.Image;
 import org.ferrohsm.cli.codesign.ToolInput;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
@@ -24,7 +25,7 @@ import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.crypto.engine.Engines;
 
 /**
- * What came of comparing a request with an approver's own files.
+ * What came of comparing a request with an approver's own files and images.
  *
  * @param given their names; if they match, only of those that do
  * @param form in which way they match; empty if they do not
@@ -37,10 +38,53 @@ record Comparison(String given, Optional<String> form, String why) {
     private static final String SIGN_MORE =
             "it is for another file, is forged, or comes from a program that signs more than the"
                     + " file, such as gpg, jarsigner or osslsigncode. What `ferrohsm key sign` asks for can be compared, with"
-                    + " --format openpgp, jar or authenticode";
+                    + " --format openpgp, jar or authenticode. For cosign, give --image";
+
+    private static final String OTHER_IMAGE =
+            "it is for a file or another image, is forged, or has cosign sign more than the image, such as annotations";
+
+    private static final String NO_NAME =
+            "cosign's bundle signs only the digest, so the signature is valid for this image under any name";
+
+    /** The request must match the files or one of the images, since the rest may be meant for other requests of a link. */
+    static Comparison of(ShownRequest shown, List<Path> paths, List<Image> images) {
+        if (images.isEmpty()) {
+            return of(shown, paths);
+        }
+        Request request = shown.request();
+        boolean isList = FileList.isSubjectOf(request);
+        Optional<Comparison> image = isList
+                ? Optional.empty()
+                : images.stream().flatMap(each -> of(request, each).stream()).findFirst();
+        if (image.isPresent()) {
+            return image.get();
+        }
+        String given = named(images, "images");
+        if (paths.isEmpty()) {
+            return new Comparison(
+                    given,
+                    Optional.empty(),
+                    isList || !isSignature(request) ? "it is not for an image: use --file" : OTHER_IMAGE);
+        }
+        Comparison files = of(shown, paths);
+        return files.why.equals(SIGN_MORE)
+                ? new Comparison(files.given + " or " + given, Optional.empty(), OTHER_IMAGE)
+                : files;
+    }
+
+    /** Empty unless the request is for what cosign signs for the image. */
+    private static Optional<Comparison> of(Request request, Image image) {
+        if (signs(request, ToolInput.ofCosignPayload(image))) {
+            return Optional.of(new Comparison(image.toString(), Optional.of("as cosign signs it"), ""));
+        }
+        return ToolInput.ofCosignBundle(image).stream().anyMatch(input -> signs(request, input))
+                ? Optional.of(new Comparison(
+                        image.toString(), Optional.of("as cosign signs it in a bundle, without its name"), NO_NAME))
+                : Optional.empty();
+    }
 
     static Comparison of(ShownRequest shown, List<Path> paths) {
-        String given = named(paths);
+        String given = named(paths, "files");
         Request request = shown.request();
         if (FileList.isSubjectOf(request)) {
             RequestedFiles list = shown.file()
@@ -55,7 +99,7 @@ record Comparison(String given, Optional<String> form, String why) {
             return check.objection()
                     .map(why -> new Comparison(given, Optional.empty(), why))
                     .orElseGet(() -> new Comparison(
-                            named(check.used()),
+                            named(check.used(), "files"),
                             Optional.of(
                                     list.format().isEmbedded()
                                             ? "as the format " + list.format() + " signs it"
@@ -126,10 +170,10 @@ record Comparison(String given, Optional<String> form, String why) {
         return new CliException(ExitCode.NOT_FOUND, path + " cannot be read: check its path and permissions");
     }
 
-    private static String named(List<Path> paths) {
-        return paths.size() <= NAMED
-                ? paths.stream().map(Path::toString).collect(Collectors.joining(", "))
-                : "the " + paths.size() + " files given";
+    private static String named(List<?> given, String kind) {
+        return given.size() <= NAMED
+                ? given.stream().map(Object::toString).collect(Collectors.joining(", "))
+                : "the " + given.size() + " " + kind + " given";
     }
 
     boolean matches() {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.ferrohsm.cli.codesign.Image;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.input.Confirmation;
 import org.ferrohsm.cli.output.CliException;
@@ -29,7 +30,7 @@ import org.ferrohsm.core.governance.approval.Verdict;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Shows requests to somebody who decides them, and compares them with files that they know. */
+/** Shows requests to somebody who decides them, and compares them with files and images that they know. */
 final class RequestView {
     @Option(
             names = "--file",
@@ -38,17 +39,25 @@ final class RequestView {
                     "check that the request is about exactly this file: the data to sign or decrypt, or the policy. For a set of files or several requests, give a folder or a file of checksums, or repeat the option")
     List<Path> files = new ArrayList<>();
 
+    @Option(
+            names = "--image",
+            paramLabel = "NAME@sha256:DIGEST",
+            converter = Image.Converter.class,
+            description =
+                    "check that the request is cosign's for exactly this container image, without annotations. It can be repeated, and combined with --file for several requests")
+    List<Image> images = new ArrayList<>();
+
     @Option(names = "--verbose", description = "also show the request's ids and digests")
     boolean verbose;
 
-    /** A request, and what came of comparing it with {@code --file}. */
+    /** A request, and what came of comparing it with {@code --file} and {@code --image}. */
     record Seen(ShownRequest shown, Optional<Comparison> compared) {
         boolean differs() {
             return compared.filter(each -> !each.matches()).isPresent();
         }
     }
 
-    /** False if a request is about something other than {@code --file}. */
+    /** False if a request is about something other than {@code --file} or {@code --image}. */
     boolean show(Invocation invocation, List<ShownRequest> requests) {
         List<Seen> all = compare(requests);
         print(invocation, all, ShownRequest::difference);
@@ -176,9 +185,9 @@ final class RequestView {
         return requests.stream()
                 .map(shown -> new Seen(
                         shown,
-                        files.isEmpty() || (several && hasEndedWithoutList(shown))
+                        (files.isEmpty() && images.isEmpty()) || (several && hasEndedWithoutList(shown))
                                 ? Optional.empty()
-                                : Optional.of(Comparison.of(shown, files))))
+                                : Optional.of(Comparison.of(shown, files, images))))
                 .toList();
     }
 
