@@ -7,20 +7,22 @@ inputs:
   url:
     description: The address of the HTTP service, or several with commas.
     required: true
+  signing-file:
+    description: >-
+      A signing file for `ferrohsm key sign-all`, which needs FerroHSM and Java on the runner.
+      It replaces public-key, files, key, format, output, hash and pss.
+  # The inputs that signing-file replaces have their defaults in the code, so that it can tell whether they were given.
+  # public-key and files are required without it.
   public-key:
     description: A file with the public key or a certificate, that text itself, or an OpenPGP fingerprint. For OpenPGP, each further line adds a signer.
-    required: true
   files:
     description: The files to sign, one pattern on each line, with *, ? and **. A line that begins with ! excludes files.
-    required: true
   key:
-    description: The key's label, or a version such as release@1. Several keys each have a line.
-    default: release
+    description: The key's label, or a version such as release@1. Several keys each have a line. The default is release.
   format:
-    description: bare (FILE.sig), openpgp (FILE.asc), openpgp-binary (FILE.sig) or openpgp-clear (FILE.asc).
-    default: bare
+    description: bare (FILE.sig, the default), openpgp (FILE.asc), openpgp-binary (FILE.sig) or openpgp-clear (FILE.asc).
   directory:
-    description: The folder in which files and output begin. Approvers see the names from there on.
+    description: The folder in which files, output and the paths in the signing file begin. Approvers see the names from there on.
     default: .
   output:
     description: Another name for the signature, if there is only one file.
@@ -29,8 +31,7 @@ inputs:
   hash:
     description: sha256, sha384 or sha512. The default is sha256, unless OpenPGP needs more for the key's curve.
   pss:
-    description: Whether a bare RSA signature uses PSS.
-    default: "false"
+    description: Whether a bare RSA signature uses PSS. The default is false.
   ca-file:
     description: A file with the service's CA, if it is not a public one.
   audience:
@@ -38,9 +39,9 @@ inputs:
 
 outputs:
   signatures:
-    description: The paths of the signatures, one on each line.
+    description: The paths of the signatures and of the files that were signed in place, one on each line.
   request:
-    description: The id of the approval request, if there was one. Each further key adds a line.
+    description: The ids of the approval requests, one on each line.
 
 # Node.js 24 runs TypeScript as it is, so there is nothing to build or install.
 runs:

@@ -6,19 +6,28 @@ spec:
   inputs:
     url:
       description: The address of the HTTP service. It is also the audience of the job's JWT.
+    signing-file:
+      description: >-
+        A signing file for `ferrohsm key sign-all`, which needs FerroHSM and Java in the image.
+        It replaces public-key, files, key, format, output, hash and pss.
+      default: ""
+    # The inputs that signing-file replaces have their defaults in the code, so that it can tell whether they were given.
+    # public-key and files are required without it.
     public-key:
       description: A file with the public key or a certificate, that text itself, or an OpenPGP fingerprint. For OpenPGP, each further line adds a signer.
+      default: ""
     files:
       description: The files to sign, one pattern on each line, with *, ? and **. A line that begins with ! excludes files.
+      default: ""
     key:
-      description: The key's label, or a version such as release@1. Several keys each have a line.
-      default: release
+      description: The key's label, or a version such as release@1. Several keys each have a line. The default is release.
+      default: ""
     format:
-      description: bare and openpgp-binary write FILE.sig, and the others FILE.asc.
-      options: [bare, openpgp, openpgp-binary, openpgp-clear]
-      default: bare
+      description: bare and openpgp-binary write FILE.sig, and the others FILE.asc. The default is bare.
+      options: ["", bare, openpgp, openpgp-binary, openpgp-clear]
+      default: ""
     directory:
-      description: The folder in which files and output begin. Approvers see the names from there on.
+      description: The folder in which files, output and the paths in the signing file begin. Approvers see the names from there on.
       default: .
     output:
       description: Another name for the signature, if there is only one file.
@@ -30,9 +39,9 @@ spec:
       description: sha256, sha384 or sha512. The default is sha256, unless OpenPGP needs more for the key's curve.
       default: ""
     pss:
-      description: Whether a bare RSA signature uses PSS.
-      options: ["true", "false"]
-      default: "false"
+      description: Whether a bare RSA signature uses PSS. The default is false.
+      options: ["", "true", "false"]
+      default: ""
     ca-file:
       description: A file with the service's CA, if it is not a public one.
       default: ""
@@ -51,7 +60,7 @@ spec:
       description: How long the job may wait for votes. The runner's own limit still applies.
       default: 3h
     image:
-      description: It needs Node.js 24, and git for the input repository.
+      description: It needs Node.js 24, and git for the input repository. For signing-file, it also needs FerroHSM, Java and git.
       default: node:24
     repository:
       description: The address of your mirror of FerroHSM's repository. Without it, the code must be in the project's folder .ferrohsm.
@@ -72,6 +81,7 @@ spec:
   # The inputs reach the script as variables, so that no shell reads them as commands.
   variables:
     INPUT_URL: $[[ inputs.url ]]
+    INPUT_SIGNING_FILE: $[[ inputs.signing-file ]]
     INPUT_PUBLIC_KEY: $[[ inputs.public-key ]]
     INPUT_FILES: $[[ inputs.files ]]
     INPUT_KEY: $[[ inputs.key ]]
@@ -99,6 +109,7 @@ spec:
   # It also runs when the job is cancelled, since GitLab 17.0.
   after_script:
     - node .ferrohsm/sdk/typescript/ci/withdraw.ts
+  # The step takes files that it has signed in place out of git's index, so they are untracked too.
   artifacts:
     untracked: true
     exclude: [.ferrohsm, .ferrohsm/**/*]

@@ -7,6 +7,10 @@ import { describe, IssuerFailed, runner } from "./runner.ts";
 const PATIENCE_MS = 120_000;
 const PAUSE_MS = 2000;
 const BETWEEN_REPORTS_MS = 30_000;
+// As in RequestLink.java.
+const MOST_IN_LINK = 20;
+// GitHub kills a step ten seconds after it has asked it to stop.
+export const TO_STOP_MS = 4000;
 
 function mayPass(error: unknown): boolean {
   return error instanceof DeadlineExceeded || (error instanceof FerroHsmError && (error.retry || error.cause instanceof IssuerFailed));
@@ -31,14 +35,21 @@ export async function approved<T>(hsm: Client, calls: (() => Promise<T>)[], sign
   const open = new Set<string>(), answers: (T | ApprovalRequired<T>)[] = [], results: T[] = [];
   try {
     for (const call of calls) answers.push(await ask(call, open));
-    if (open.size) runner.output("request", [...open].join("\n"));
-    for (const answer of answers) {
-      if (answer instanceof ApprovalRequired) runner.report("notice", `Waiting for approval: ${answer.page}`);
-    }
+    const first = answers.find((answer) => answer instanceof ApprovalRequired);
+    if (first) announce(first.page, [...open]);
     for (const answer of answers) results.push(answer instanceof ApprovalRequired ? await decided(answer, open, signal) : answer);
     return results;
   } finally {
     await withdrawAll(hsm, open).catch((failure) => runner.report("error", describe(failure)));
+  }
+}
+
+/** Sets the output `request`, and prints one link for all requests. `page` is any link to requests, and gives the service's address. */
+export function announce(page: string, requests: string[]): void {
+  const start = page.slice(0, page.lastIndexOf("/") + 1);
+  runner.output("request", requests.join("\n"));
+  for (let at = 0; at < requests.length; at += MOST_IN_LINK) {
+    runner.report("notice", `Waiting for approval: ${start}${requests.slice(at, at + MOST_IN_LINK).join(",")}`);
   }
 }
 

@@ -2,10 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // What differs between GitHub Actions and GitLab CI.
 import { Buffer } from "node:buffer";
+import { execFileSync } from "node:child_process";
 import { randomUUID } from "node:crypto";
-import { appendFileSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, existsSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import http from "node:http";
 import https from "node:https";
+import { tmpdir } from "node:os";
+import { join, sep } from "node:path";
 import process, { env } from "node:process";
 import { json } from "node:stream/consumers";
 import { Client, Unauthenticated } from "../src/index.ts";
@@ -15,6 +18,12 @@ export interface Runner {
   /** Empty if it is not set. */
   input(name: string): string;
   credential(audience: string): () => string | Promise<string>;
+  /** The options and variables that give the command `ferrohsm` the job's identity. */
+  lendIdentity(audience: string): { options: string[]; variables?: Record<string, string> };
+  /** Deletes what `lendIdentity` has written. */
+  cleanUp(): void;
+  /** Makes sure that files which were signed in place are among the job's artifacts. With no files, it checks that it could. */
+  keep(files: string[]): void;
   /** When to stop waiting, in milliseconds since 1970. */
   deadline(): number;
   report(level: "info" | "notice" | "error", message: string): void;
@@ -59,6 +68,9 @@ const GITHUB: Runner = {
     url.searchParams.set("audience", audience);
     return () => requestJwt(url, token);
   },
+  lendIdentity: (audience) => ({ options: ["--identity=github", `--audience=${audience}`] }),
+  cleanUp: () => undefined,
+  keep: () => undefined,
   deadline: () => Infinity,
   report: (level, message) => print(level === "info" ? message : `::${level} title=FerroHSM::${message.replaceAll("%", "%25")}`),
   output: (name, value) => append("GITHUB_OUTPUT", name, value),
@@ -88,6 +100,8 @@ async function requestJwt(url: URL, token: string): Promise<string> {
 
 // Only the project's folder is shared with after_script by every executor.
 const REQUEST_FILE = `.ferrohsm-request-${env.CI_JOB_ID ?? ""}`;
+// It is outside the project's folder, whose untracked files become artifacts.
+const JWT_FILE = join(tmpdir(), `ferrohsm-jwt-${env.CI_JOB_ID ?? ""}`);
 const TO_WITHDRAW_SECONDS = 60;
 
 const GITLAB: Runner = {
@@ -96,6 +110,23 @@ const GITLAB: Runner = {
     const jwt = env.FERROHSM_JWT;
     if (!jwt) throw new Error("the job has no JWT: it needs FERROHSM_JWT under `id_tokens`");
     return () => jwt;
+  },
+  lendIdentity() {
+    writeFileSync(JWT_FILE, env.FERROHSM_JWT ?? "", { flag: "wx", mode: 0o600 });
+    return { options: [], variables: { FERROHSM_CREDENTIAL_FILE: JWT_FILE } };
+  },
+  cleanUp: () => rmSync(JWT_FILE, { force: true }),
+  // Takes the files out of git's index, because the component's artifacts are the untracked files.
+  keep(files) {
+    if (!existsSync(".git")) return;
+    const project = realpathSync("."), inside = files.map((file) => realpathSync(file)).filter((file) => file.startsWith(project + sep));
+    try {
+      // The checkout can belong to another user than the image's.
+      execFileSync("git", ["-c", `safe.directory=${project}`, "update-index", "--force-remove", "-z", "--stdin"],
+        { input: inside.map((file) => `${file}\0`).join(""), stdio: "pipe" });
+    } catch (cause) {
+      throw new Error("files that are signed in place need git to become artifacts: use an image in which git works", { cause });
+    }
   },
   // GitLab's JWT cannot be renewed. It expires when the job times out, and nothing can withdraw the request after that.
   deadline() {
@@ -116,6 +147,10 @@ export function required(name: string): string {
   return value;
 }
 
+export function audience(): string {
+  return runner.input("audience") || required("url").replace(/\/*([\s,].*)?$/s, "");
+}
+
 export function describe(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   return error.cause ? `${error.message} (${describe(error.cause)})` : error.message;
@@ -126,7 +161,7 @@ export async function step(work: (hsm: Client) => Promise<void>): Promise<void> 
   let hsm, jwt = "";
   try {
     const url = required("url"), caFile = runner.input("ca-file") || undefined;
-    const issue = runner.credential(runner.input("audience") || url.replace(/\/*([\s,].*)?$/s, ""));
+    const issue = runner.credential(audience());
     // Without the breaker, a service that has been restarted is noticed at once.
     hsm = new Client({ url, credential: async () => (jwt = await issue()), caFile, proxyEnv, breaker: false });
     await work(hsm);

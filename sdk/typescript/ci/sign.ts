@@ -5,7 +5,8 @@ import { Buffer } from "node:buffer";
 import process from "node:process";
 import { FILE_FORMATS } from "../src/files.ts";
 import type { Client, Key, SignFilesOptions } from "../src/index.ts";
-import { approved, patiently } from "./approval.ts";
+import { approved, patiently, TO_STOP_MS } from "./approval.ts";
+import { signWithCommand } from "./command.ts";
 import { joinArmored } from "./openpgp.ts";
 import { select } from "./patterns.ts";
 import { readPins, type Scheme } from "./pinned.ts";
@@ -13,8 +14,6 @@ import { ReleaseFile, writeAll } from "./release.ts";
 import { required, runner, step } from "./runner.ts";
 import { findSigners, type Signer } from "./signers.ts";
 
-// GitHub kills a step ten seconds after it has asked it to stop.
-const TO_STOP_MS = 4000;
 const HASHES = { sha256: "SHA-256", sha384: "SHA-384", sha512: "SHA-512" } as const;
 // OpenPGP wants a hash that is as long as the curve.
 const OPENPGP_HASHES: Record<string, string> = { secp384r1: "sha384", secp521r1: "sha512" };
@@ -80,6 +79,8 @@ async function sign(hsm: Client, signal: AbortSignal): Promise<void> {
 
 const cancel = new AbortController();
 for (const name of ["SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK"]) process.on(name, () => cancel.abort());
-await step((hsm) => sign(hsm, cancel.signal).catch((error: unknown) => {
-  throw cancel.signal.aborted ? new Error("the job was cancelled, and no signature was written") : error;
+// The command can be stopped after it has written the signatures, while it adds timestamps.
+const [work, outcome] = runner.input("signing-file") ? [signWithCommand, ""] : [sign, ", and no signature was written"];
+await step((hsm) => work(hsm, cancel.signal).catch((error: unknown) => {
+  throw cancel.signal.aborted ? new Error(`the job was cancelled${outcome}`) : error;
 }));

@@ -6,3 +6,4 @@ import { runner, step } from "./runner.ts";
 
 const requests = runner.remembered();
 if (requests) await step((hsm) => withdrawAll(hsm, new Set(requests.split(" "))));
+runner.cleanUp();

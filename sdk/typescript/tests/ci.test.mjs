@@ -2,54 +2,21 @@
 // SPDX-License-Identifier: Apache-2.0
 // The action against a real service. `make releases` runs it with `setup`, restarts and the GitLab component.
 import assert from "node:assert/strict";
-import { execFileSync, spawn, spawnSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import * as crypto from "node:crypto";
-import { once } from "node:events";
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { createServer } from "node:http";
-import { dirname, join } from "node:path";
-import { createInterface } from "node:readline";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import test from "node:test";
-import { fileURLToPath } from "node:url";
-import { Client } from "@ferrohsm/sdk";
 import { verifyMu } from "../target/ci/mldsa.js";
 import { certificatesIn } from "../target/ci/openpgp.js";
 import { select } from "../target/ci/patterns.js";
 import { check, readPins } from "../target/ci/pinned.js";
 import { rawKey, startMu } from "../target/src/mu.js";
 import { unfinishedHash } from "../target/src/sha2.js";
-import { approve, hsm, newLabel, scratchFolder } from "./service.mjs";
+import { approve, hsm, newLabel } from "./service.mjs";
+import { act, folderWith, workload } from "./step.mjs";
 
-// Node.js 20 needs what tsc has made of the action.
-const MAIN = fileURLToPath(new URL(process.features.typescript ? "../ci/sign.ts" : "../target/ci/sign.js", import.meta.url));
 const TEXT = "Origin: Acme \t\n- a list\r\n-----BEGIN PGP SIGNATURE-----\n\nFrom Zürich\n\n";
-
-function folderWith(t, files) {
-  const folder = scratchFolder(t);
-  for (const [name, content] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), content);
-  }
-  return folder;
-}
-
-async function act(t, folder, inputs, whileWaiting = () => assert.fail("it asked for approval")) {
-  const issuer = createServer((_, response) => response.end(JSON.stringify({ value: readFileSync(process.env.FERROHSM_TEST_JWT_FILE, "utf8") })));
-  await once(issuer.listen(0, "127.0.0.1"), "listening");
-  t.after(() => issuer.close());
-  const env = { ACTIONS_ID_TOKEN_REQUEST_URL: `http://127.0.0.1:${issuer.address().port}/`, ACTIONS_ID_TOKEN_REQUEST_TOKEN: "job" };
-  for (const [name, value] of Object.entries({ "url": process.env.FERROHSM_URL, "ca-file": process.env.FERROHSM_CA_FILE, ...inputs })) {
-    env[`INPUT_${name.toUpperCase()}`] = value;
-  }
-  const child = spawn(process.execPath, [MAIN], { cwd: folder, env, stdio: ["ignore", "pipe", "inherit"] });
-  t.after(() => child.kill("SIGKILL"));
-  const exit = once(child, "exit"), lines = [];
-  for await (const line of createInterface(child.stdout)) {
-    lines.push(line);
-    if (line.includes("Waiting for approval")) await whileWaiting(line.split("/").at(-1), child);
-  }
-  return { code: (await exit)[0], log: lines.join("\n"), files: readdirSync(folder).sort() };
-}
 
 async function withOpenPgp(type) {
   const key = await hsm.createKey(newLabel(), type, { usage: "sign" });
@@ -158,8 +125,25 @@ test("one approval covers a set, and a change, a cancellation or a signature in 
     id = request;
     child.kill("SIGINT");
   });
-  const { state } = await Client.fromEnv({ credentialFile: process.env.FERROHSM_TEST_JWT_FILE }).request(id);
+  const { state } = await workload.request(id);
   assert.deepEqual([cancelled.code, cancelled.files, state], [1, ["a.jar", "b.jar"], "superseded"]);
+});
+
+test("a step with several keys prints one link for all its requests", async (t) => {
+  const keys = await Promise.all(["ed25519", "ec:P-256"].map((type) => hsm.createKey(newLabel(), type, { tags: ["guarded"] })));
+  const certificates = [], links = [];
+  for (const key of keys) {
+    const pending = await key.setOpenPgpCertificate({ userId: "Acme <release@example.org>" }).catch((error) => error);
+    await approve(pending.request);
+    certificates.push(await pending.result());
+  }
+  const inputs = { "key": keys.map(({ label }) => label).join("\n"), "public-key": certificates.join(""), "files": "Release", "format": "openpgp" };
+  const { code, log, files, outputs } = await act(t, folderWith(t, { Release: TEXT }), inputs, (ids) => {
+    links.push(ids);
+    return approve(ids);
+  });
+  assert.deepEqual([code, files, outputs.request.length, links], [0, ["Release", "Release.asc"], 2, [outputs.request.join(",")]], log);
+  assert.ok(log.includes(`::notice title=FerroHSM::Waiting for approval: ${process.env.FERROHSM_URL}/#/requests/${links[0]}\n`), log);
 });
 
 test("a mistake is named before anybody is asked to vote", async (t) => {
