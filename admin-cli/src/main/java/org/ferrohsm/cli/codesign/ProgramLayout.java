@@ -9,6 +9,10 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
 
 /** Checks the headers of a Windows program (Microsoft's PE format). jsign would also sign one that is truncated. */
 record ProgramLayout(Path file, FileChannel channel) {
@@ -23,6 +27,11 @@ record ProgramLayout(Path file, FileChannel channel) {
 
     /** The certificate table is the fifth data directory, and each has eight bytes. */
     private static final int CERTIFICATE_TABLE = 4;
+
+    private static final Set<Long> UEFI_SUBSYSTEMS = Set.of(10L, 11L, 12L, 13L);
+
+    /** The bytes of a section in the file. */
+    private record Extent(long start, long size) {}
 
     /** Refuses a file that is not a whole program without a signature. */
     void requireUnsigned() throws IOException {
@@ -52,11 +61,39 @@ record ProgramLayout(Path file, FileChannel channel) {
             throw refused(file, "is already signed: use the program as it was built");
         }
         long end = sections + SECTION * number(header + 6, 2);
+        List<Extent> extents = new ArrayList<>();
         for (long section = sections; section < end; section += SECTION) {
             long size = number(section + 16, 4);
-            requireLength(size == 0 ? 0 : number(section + 20, 4) + size);
+            if (size > 0) {
+                long start = number(section + 20, 4);
+                requireLength(start + size);
+                extents.add(new Extent(start, size));
+            }
         }
         requireLength(end);
+        if (UEFI_SUBSYSTEMS.contains(number(optional + 68, 2))) {
+            requireContiguous(number(optional + 60, 4), end, extents);
+        }
+    }
+
+    /**
+     * Refuses headers and sections that do not follow each other directly. Firmware hashes them one by one, whereas jsign hashes the
+     * whole file, so firmware would accept the signature for another program and not for this one.
+     */
+    private void requireContiguous(long sizeOfHeaders, long endOfTable, List<Extent> sections) {
+        boolean isContiguous = sizeOfHeaders >= endOfTable;
+        long next = sizeOfHeaders;
+        sections.sort(Comparator.comparingLong(Extent::start));
+        for (Extent section : sections) {
+            isContiguous &= section.start == next;
+            next += section.size;
+        }
+        if (!isContiguous) {
+            throw refused(
+                    file,
+                    "is a UEFI program with a gap or an overlap between its sections, so firmware would accept its"
+                            + " signature only for other code: link it so that the sections follow each other");
+        }
     }
 
     /** An unsigned little-endian number of two or four bytes. */
