@@ -54,6 +54,7 @@ final class JarArchive implements Closeable {
             }
             this.entries = zip.stream().toList();
             requireUnambiguous();
+            requireReadableComment();
         } catch (RuntimeException e) {
             zip.close();
             throw e instanceof IllegalArgumentException ? refused(file, "is damaged: " + e.getMessage()) : e;
@@ -89,6 +90,15 @@ final class JarArchive implements Closeable {
                 throw refused(file, "is too large: a jar can have at most 4 GiB when it is unpacked");
             }
             unpacked += entry.getSize();
+        }
+    }
+
+    /** Only {@link #copy} needs the comment, but by then the votes are spent. */
+    private void requireReadableComment() {
+        try {
+            zip.getComment();
+        } catch (IllegalArgumentException e) {
+            throw refused(file, "has a comment that is not in UTF-8: build it without that comment");
         }
     }
 
