@@ -113,6 +113,9 @@ public abstract sealed class EmbeddedFormat permits Authenticode, SignedJar {
     abstract ASN1ObjectIdentifier timestampAttribute();
 
     static SignerInfo signer(ContentInfo signature) {
+        if (signature.getContent() == null) {
+            throw new IllegalArgumentException("its signature is empty");
+        }
         var signers = SignedData.getInstance(signature.getContent()).getSignerInfos();
         if (signers.size() != 1) {
             throw new IllegalArgumentException("its signature has " + signers.size() + " signers");
