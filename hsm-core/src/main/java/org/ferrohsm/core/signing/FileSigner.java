@@ -127,11 +127,15 @@ public record FileSigner(BatchSigning signing, OpenPgpCertificates certificates,
                         + (order.format().isEmbedded() ? " needs a" : " takes no") + " claim for " + quoted(file));
             }
             if (file.form() == Form.CLAIM) {
-                claims.put(
-                        file.name(),
-                        FileClaim.decode(file.content())
-                                .orElseThrow(() -> Fault.DATA_INVALID.because(
-                                        "the claim for " + quoted(file) + " is malformed: " + FileClaim.LIMITS)));
+                FileClaim claim = FileClaim.decode(file.content())
+                        .orElseThrow(() -> Fault.DATA_INVALID.because(
+                                "the claim for " + quoted(file) + " is malformed: " + FileClaim.LIMITS));
+                if (order.format() == SignatureFormat.JAR && !(claim.description() + claim.url()).isEmpty()) {
+                    throw Fault.DATA_INVALID.because(
+                            "a jar's signature has no description and no address: leave them empty in the claim for "
+                                    + quoted(file));
+                }
+                claims.put(file.name(), claim);
             }
         }
         return claims;
