@@ -35,6 +35,7 @@ nss        admin-cli/src/test/fuzz/nss           org.ferrohsm.cli.nss.NssFuzzTes
 pkcs12     admin-cli/src/test/fuzz/pkcs12        org.ferrohsm.cli.pki.KeyStoreFuzzTest
 files      admin-cli/src/test/fuzz/files         org.ferrohsm.cli.pki.FilesFuzzTest
 secretkey  admin-cli/src/test/fuzz/openpgp-key   org.ferrohsm.cli.pki.OpenPgpKeyFuzzTest
+artifact   admin-cli/src/test/fuzz/artifact      org.ferrohsm.cli.codesign.ArtifactFuzzTest
 object     hsm-core/src/test/fuzz/object         org.ferrohsm.core.token.ObjectFuzzTest
 record     hsm-audit/src/test/fuzz/record        org.ferrohsm.audit.record.RecordFuzzTest
 config     hsm-core/src/test/fuzz/config         org.ferrohsm.core.boot.ConfigFuzzTest
@@ -49,6 +50,7 @@ policy     hsm-core/src/test/fuzz/policy         org.ferrohsm.core.governance.po
 approval   hsm-core/src/test/fuzz/approval       org.ferrohsm.core.governance.approval.ApprovalFuzzTest
 apply      hsm-core/src/test/fuzz/apply          org.ferrohsm.core.apply.ApplyFuzzTest
 change     hsm-core/src/test/fuzz/change         org.ferrohsm.core.governance.change.ChangeFuzzTest
+filelist   hsm-core/src/test/fuzz/filelist       org.ferrohsm.core.governance.approval.FileListFuzzTest
 openpgp    hsm-core/src/test/fuzz/openpgp        org.ferrohsm.core.openpgp.OpenPgpFuzzTest
 unsigned   hsm-core/src/test/fuzz/unsigned       org.ferrohsm.core.governance.content.UnsignedX509FuzzTest
 jwt        hsm-core/src/test/fuzz/jwt            org.ferrohsm.core.issuer.JwtFuzzTest
