@@ -3,6 +3,7 @@
 package org.ferrohsm.cli.governance;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,10 +33,13 @@ record ClaimCheck(RequestedFiles list, Map<String, FileClaim> claims) {
     /** The values of the list that this file gives. */
     Set<String> valuesOf(Path file) {
         Unsigned unsigned = EmbeddedFormat.of(list.format()).read(file, Sha2.named(list.hash()));
+        Map<List<String>, String> digests = new HashMap<>();
         return claims.values().stream()
-                .map(claim -> new FileClaim("", "", claim.description(), claim.url()))
-                .distinct()
-                .map(words -> value(unsigned.digest(words.description(), words.url()), words))
+                .filter(claim -> digests.computeIfAbsent(
+                                List.of(claim.description(), claim.url()),
+                                words -> unsigned.digest(claim.description(), claim.url()))
+                        .equals(claim.digest()))
+                .map(claim -> value(claim.digest(), claim))
                 .collect(Collectors.toSet());
     }
 
