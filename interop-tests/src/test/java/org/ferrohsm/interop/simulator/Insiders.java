@@ -45,6 +45,8 @@ final class Insiders {
             approver("vote-forged", ForgedVotes::handIn),
             approver("vote-by-file", ForgedRequests::carry),
             approver("misleading-files", MisleadingFiles::offer),
+            approver("release-job", ReleaseJob::honest),
+            approver("release-job-forged", ReleaseJob::dishonest),
             approver("eve-replaced", (world, dice) -> replaceEve(world)),
             approver("eve-objects", (world, dice) -> world.honest.againstEve(() -> Tasks.any(world, dice))));
 
