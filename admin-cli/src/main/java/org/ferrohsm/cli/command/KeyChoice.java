@@ -189,7 +189,8 @@ public class KeyChoice {
                 ExitCode.NOT_FOUND,
                 place.isHidden()
                         ? "no such key is " + place + "; see `ferrohsm key list --state " + place + "`"
-                        : "the token has no such key; `ferrohsm key list` shows its keys");
+                        : "the token has no such key" + (label == null ? "" : " as " + PlainText.quoted(label))
+                                + "; `ferrohsm key list` shows its keys");
     }
 
     private static CliException noCurrentVersion(NamedKey key) {

@@ -23,6 +23,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -303,6 +304,24 @@ class EmbeddedSignaturesTest extends SignedFilesFixture {
         refused(node.asUser("key sign-all {}", plan(inside.replace("format", "fromat"))), "unknown field");
         refused(node.asUser("key sign-all {}", plan((beside + ",").repeat(20) + beside)), "must list 1 to 20");
         assertEquals(before, node.run("approval list --json").succeeded().result());
+    }
+
+    @Test
+    void a_signing_file_means_the_same_as_editors_save_it_or_is_refused_with_the_cause() throws Exception {
+        write("dist/app.exe", program("saved"));
+        String text = Files.readString(plan("""
+                {"key": "each-rsa", "format": "authenticode", "certificate": "RSA", "files": "DIST/*", "description": "T\u00fcr"}"""));
+        Function<byte[], Answer> sign = saved -> node.asUser("key sign-all {}", node.write("saved.json", saved));
+
+        String request = requestOf(sign.apply(text.getBytes(UTF_8)));
+        for (String saved : List.of("\ufeff" + text.replace("\n", "\r\n"), text.replace("\u00fc", "\\u00fc"))) {
+            assertEquals(request, requestOf(sign.apply(saved.getBytes(UTF_8))));
+        }
+        refused(sign.apply(text.getBytes(ISO_8859_1)), "UTF-8");
+        refused(sign.apply(text.replace("}]", "},]").getBytes(UTF_8)), "is not JSON: line 2");
+        refused(
+                sign.apply(text.replace("\"each-rsa\"", "\"each-rsa \"").getBytes(UTF_8)),
+                "no such key as \"each-rsa \"");
     }
 
     private Path plan(String steps) throws IOException {
