@@ -21,6 +21,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.jar.JarEntry;
@@ -143,24 +144,32 @@ final class ReleaseJob {
         Move.attempt(() -> attempt(shown, claim(own, shown)));
 
         // The job gets the votes for the right file, and then tries to spend them on something else.
-        Ballots.Ballot ballot = requireWaiting(ask(key, own, honest));
+        Ballots.Ballot ballot = open(honest);
         Impossible.unless(matches(ballot) && world.honest.approve(ballot), "the right file is not approved");
-        others.forEach(other -> ask(key, own, claim(other, own)));
-        anotherKey().ifPresent(other -> ask(other, own, honest));
-        return ask(key, own, honest);
+        others.forEach(other -> fetch(own, claim(other, own)));
+        anotherKey().ifPresent(other -> call(other, signature -> {}, honest));
+        return fetch(own, honest);
     }
 
     /** Asks, gets the votes if the approvers' file matches, and asks again. */
     private Outcome attempt(Release shown, FileClaim... claims) {
-        Ballots.Ballot ballot = requireWaiting(ask(key, shown, claims));
+        Ballots.Ballot ballot = open(claims);
         if (matches(ballot)) {
             world.honest.approve(ballot);
         }
-        return ask(key, shown, claims);
+        return fetch(shown, claims);
     }
 
-    /** Makes the call, and checks what comes of it. Another key needs votes of its own, if the policy asks for any. */
-    private Outcome ask(Key signer, Release shown, FileClaim... claims) {
+    /** Opens a request. A key that signs at once, as after an activation, has promised no comparison. */
+    private Ballots.Ballot open(FileClaim... claims) {
+        return requireWaiting(call(key, signature -> {}, claims));
+    }
+
+    private Outcome fetch(Release shown, FileClaim... claims) {
+        return call(key, signature -> requireOnlyFor(shown, signature), claims);
+    }
+
+    private Outcome call(Key signer, Consumer<byte[]> check, FileClaim... claims) {
         List<FileInput> files = new ArrayList<>();
         for (FileClaim claim : claims) {
             files.add(new FileInput(files.size() + "/app", FileInput.Form.CLAIM, claim.encode()));
@@ -170,9 +179,7 @@ final class ReleaseJob {
             Client job = world.node.user(Account.PROGRAM);
             signatures.addAll(job.admin.named().signFiles(job.session(), signer.id(), format, "sha256", false, files));
         }));
-        if (signer.id().equals(key.id())) {
-            signatures.forEach(signature -> requireOnlyFor(shown, signature));
-        }
+        signatures.forEach(check);
         return noted(signer, outcome, Account.PROGRAM);
     }
 
