@@ -68,7 +68,8 @@ class EmbeddedSignaturesTest extends SignedFilesFixture {
         byte[] setup = Arrays.copyOf(program("setup"), 1027);
         Path other = write("dist/setup.exe", setup);
         Files.setPosixFilePermissions(app, PosixFilePermissions.fromString("r-xr-x---"));
-        Path mine = write("mine/app.exe", program("app")).getParent();
+        Path mine = folder.resolve("mine");
+        write("mine/app.exe", program("app"));
         write("mine/setup.exe", setup);
         String line = SIGN + " {} --description {} --url https://example.org --hash " + hash + " "
                 + where.replace("URL", service.url().toString());
@@ -79,7 +80,8 @@ class EmbeddedSignaturesTest extends SignedFilesFixture {
         String shown = show(request, mine).succeeded().text();
         assertTrue(shown.contains("\"Acme T\u00fcr\" <https://example.org>"), shown);
         refused(show(request, write("sums", (sha256(app) + "\n" + sha256(other)).getBytes(UTF_8))), "does NOT match");
-        refused(show(request, write("yours/app.exe", program("other")).getParent()), "does NOT match");
+        write("yours/app.exe", program("other"));
+        refused(show(request, folder.resolve("yours")), "does NOT match");
         approve(request);
         node.run(line, values).succeeded();
 
@@ -88,10 +90,10 @@ class EmbeddedSignaturesTest extends SignedFilesFixture {
             assertTrue(report.contains("Signature verification: ok") && report.contains("example.org"), report);
         }
         assertEquals("r-xr-x---", PosixFilePermissions.toString(Files.getPosixFilePermissions(app)));
-        try (Stream<Path> left = Files.list(app.getParent())) {
+        try (Stream<Path> left = Files.list(folder.resolve("dist"))) {
             assertEquals(2, left.count());
         }
-        refused(show(request, app.getParent()), "is already signed");
+        refused(show(request, folder.resolve("dist")), "is already signed");
         for (Path file : List.of(app, mine.resolve("app.exe"))) {
             String log = node.run("audit show --key {} --signed {}", key, file)
                     .succeeded()
@@ -108,8 +110,17 @@ class EmbeddedSignaturesTest extends SignedFilesFixture {
     void approvers_compare_a_jar_by_its_entries_and_jarsigner_accepts_it(String key, String hash, String where)
             throws Exception {
         String longName = "org/" + "\u00e4\u20ac".repeat(40) + ".txt";
-        String manifest = "Manifest-Version: 1.0\nMain-Class: App\n\nName: org/\nSealed: true\n\n"
-                + "Name: Later.class\nSHA-256-Digest: AAAA\n\n";
+        String manifest = """
+                Manifest-Version: 1.0
+                Main-Class: App
+
+                Name: org/
+                Sealed: true
+
+                Name: Later.class
+                SHA-256-Digest: AAAA
+
+                """;
         Path app = write("dist/app.jar", jar("App.class", "code", MANIFEST, manifest, "org/", "", longName, ""));
         Path mine = write("mine.jar", jar(MANIFEST, manifest, longName, "", "App.class", "code"));
         String line = SIGN + " --hash " + hash + " "
