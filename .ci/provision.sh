@@ -92,6 +92,9 @@ releases gpg           gnupg
 releases gpgv          gpgv
 releases git           git
 releases osslsigncode  osslsigncode
+releases rpmsign       rpm
+releases reprepro      reprepro
+releases docker-registry docker-registry
 releases /usr/lib/python3/dist-packages/cryptography python3-cryptography
 releases /usr/lib/python3/dist-packages/yaml python3-yaml
 cosigners curl         curl

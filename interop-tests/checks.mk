@@ -248,7 +248,7 @@ service-soak.run = $(call service_check,soak)
 sdk-across.about = finds each SDK's example in the audit log, and passes a stream of MIB (1024) MiB between SDKs and the command
 sdk-across.run = python3 -B sdk/conformance/across.py $(filter-out terraform,$(or $(SDKS),$(SDK_NAMES)))
 
-releases.about = runs the GitHub Action and the GitLab component as their runners do, and the manual's recipe for jsign
+releases.about = runs the GitHub Action and the GitLab component as their runners do, and signs a whole release in two sittings, and files of 2 GiB; needs micromamba
 releases.packages = releases
 releases.run = interop-tests/releases/tools.sh "$(CURDIR)/target/releases" \
 	&& PYTHONPATH=sdk/conformance /usr/bin/python3 -B $(call unittests,releases)

@@ -12,13 +12,13 @@ from service import APPROVERS, PROGRAM, SO, WAITS_FOR_APPROVAL, Service
 
 
 class Company(Service):
-    def start(self):
+    def start(self, signs="files,maven"):
         self.make_certificates()
         for name in APPROVERS:
             self.make_approver_key(name)
         for platform in "github", "gitlab":
             self.run("setup", "--name", "acme", "--url", self.url, "--approvers", ",".join(APPROVERS), "--public-keys", ".",
-                     "--ci", f"{platform}:acme/app", "--ci-owner", "dev", "--signs", "files,maven", "--out", platform)
+                     "--ci", f"{platform}:acme/app", "--ci-owner", "dev", "--signs", signs, "--out", platform)
         self.join_the_projects()
         self.env.update(FERROHSM_SOCKET=f"{self.folder}/daemon.sock")
         self.start_servers()

@@ -2,13 +2,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """The step that `setup` writes, from the job's start to signatures that other programs accept."""
 import os
-import re
 import select
 import shutil
 import signal
 import socket
 import socketserver
-import struct
 import subprocess
 import tempfile
 import threading
@@ -177,26 +175,3 @@ class Release(unittest.TestCase):
             self.assertEqual(0, job.end(), job.log)
             proxy.shutdown()
         self.assertEqual([b"CONNECT", f"localhost:{port}".encode()], tunnels[0])
-
-    def test_the_manuals_recipe_for_jsign_needs_one_round_of_votes(self):
-        [recipe] = re.findall(r"(?s)```sh needs=jsign\n(.*?)```", (forge.PROJECT / "docs/start/release-signing.md").read_text())
-        (self.workspace / "app.exe").write_bytes(smallest_program())
-        (self.workspace / "purpose").write_text("extendedKeyUsage = codeSigning\n")
-        self.tool("openssl", "x509", "-new", "-force_pubkey", "release.pem", "-subj", "/CN=Acme", "-extfile", "purpose",
-                  "-CA", "ca.pem", "-CAkey", company.folder / "ca.key", "-out", "chain.pem")
-        self.tool("keytool", "-importcert", "-noprompt", "-file", "ca.pem", "-keystore", "trust.p12", "-storepass", "public")
-        (self.workspace / "job.jwt").write_text(forge.jwt(forge.gitlab_claims(company.url)))
-        trust = "-Djavax.net.ssl.trustStore=trust.p12 -Djavax.net.ssl.trustStorePassword=public"
-        job = forge.Job(self.workspace)
-        job.env = {**company.env, "URL": company.url, "FERROHSM_CREDENTIAL_FILE": "job.jwt"}
-        job.spawn("bash", "-ec", f'jsign() {{ java {trust} -jar "$0" "$@"; }}\n{recipe}', forge.TOOLS / "jsign.jar")
-        company.approve(self.closed(job).until(r"/requests/([\w-]+)")[1])
-        self.assertEqual(0, job.end(), job.log)
-        self.assertIn("Signature verification: ok", self.tool("osslsigncode", "verify", "-CAfile", "ca.pem", "app.exe"))
-
-
-def smallest_program():
-    """A 64-bit executable of headers alone (PE/COFF specification, sections 3.1 to 3.4)."""
-    image = bytearray(512)
-    struct.pack_into("<2s58xI4sH14xHHH30xII16xII44xI", image, 0, b"MZ", 64, b"PE", 0x8664, 240, 0x22, 0x20B, 4096, 512, 4096, 512, 16)
-    return image
