@@ -100,12 +100,23 @@ final class RemoteApproval {
         }
     }
 
-    /** Empty if a new policy has ended the request. */
-    Optional<Answer> await() {
+    /** Why the request can no longer be used, if approvers have stopped it or it has expired. */
+    Optional<CliException> refusal() {
+        JsonNode request = send(Call.get("/api/v1/requests/" + id)).require().json();
+        String state = request.path("state").asText();
+        return Set.of("denied", "revoked", "expired").contains(state)
+                ? Optional.of(
+                        ApprovalWait.ended(id, state, request.path("reason").asText()))
+                : Optional.empty();
+    }
+
+    /** Empty if a new policy has ended the request. {@code beforePoll} can end the wait with an exception. */
+    Optional<Answer> await(Runnable beforePoll) {
         ApprovalWait wait = invocation.approvals();
         JsonNode request = first;
         while (true) {
             follow(request);
+            beforePoll.run();
             long seconds = Math.min(POLL.toSeconds(), wait.timeLeft().toSeconds());
             Answer answer = send(Call.get(result).header("Prefer", "wait=" + seconds));
             if (answer.status() == 200) {

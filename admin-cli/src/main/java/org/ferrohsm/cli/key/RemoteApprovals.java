@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.output.CliException;
@@ -115,6 +116,7 @@ final class RemoteApprovals implements AutoCloseable {
     }
 
     private Optional<Answer> await(RemoteApproval approval) {
+        AtomicReference<RemoteApproval> ended = new AtomicReference<>(approval);
         try {
             if (!invocation.approvals().isWanted()) {
                 throw new CliException(
@@ -127,12 +129,23 @@ final class RemoteApprovals implements AutoCloseable {
                 announced = true;
                 invocation.remark(RemoteApproval.announcement(open));
             }
-            return approval.await();
+            return approval.await(() -> requireOthersUsable(approval, ended));
         } catch (CliException e) {
             resumable = e.exit() == ExitCode.APPROVAL_NEEDED;
             throw e;
         } finally {
-            open.remove(approval);
+            open.remove(ended.get());
+        }
+    }
+
+    /** Fails if another request was stopped, and puts that one into {@code ended}. Approvers would not vote on the rest. */
+    private void requireOthersUsable(RemoteApproval awaited, AtomicReference<RemoteApproval> ended) {
+        for (RemoteApproval other : open) {
+            Optional<CliException> refusal = other.equals(awaited) ? Optional.empty() : other.refusal();
+            if (refusal.isPresent()) {
+                ended.set(other);
+                throw refusal.get();
+            }
         }
     }
 

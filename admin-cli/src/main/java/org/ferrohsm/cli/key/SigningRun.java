@@ -5,15 +5,20 @@ package org.ferrohsm.cli.key;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.ferrohsm.cli.codesign.Replacements;
 import org.ferrohsm.cli.codesign.TimestampAuthority;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.admin.FileInput;
+import org.ferrohsm.core.admin.KeyAction.SignFiles;
 
 /** Signs sets of files together. It opens all requests before it waits, and writes all signatures or none. */
 final class SigningRun {
@@ -49,6 +54,7 @@ final class SigningRun {
         Iterator<List<byte[]>> signatures;
         try (Signers signers = keys.open(invocation)) {
             orders = steps.stream().map(step -> step.orders(signers)).toList();
+            requireDifferent(orders);
             signatures =
                     signers.sign(orders.stream().flatMap(List::stream).toList()).iterator();
         }
@@ -79,6 +85,21 @@ final class SigningRun {
                             + " `ferrohsm key timestamp URL --files FILE...`, which needs no votes");
         }
         report(invocation, written);
+    }
+
+    /** Refuses equal calls. They would share one request, whose approval only one of them could use. */
+    private static void requireDifferent(List<List<Order>> orders) {
+        Set<List<Object>> seen = new HashSet<>();
+        for (Order order : orders.stream().flatMap(List::stream).toList()) {
+            SignFiles call = order.call();
+            Set<String> names = call.files().stream().map(FileInput::name).collect(Collectors.toSet());
+            if (!seen.add(List.of(order.signer(), call.format(), call.hash(), names))) {
+                throw new CliException(
+                        ExitCode.USAGE,
+                        "two steps sign " + named(order.files().paths())
+                                + " with the same key and format: keep one, and copy its signature");
+            }
+        }
     }
 
     private List<Path> signedInside() {

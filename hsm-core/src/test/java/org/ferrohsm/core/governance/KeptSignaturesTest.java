@@ -8,6 +8,7 @@ import static org.ferrohsm.core.fixture.GovernedToken.refused;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -351,7 +352,7 @@ class KeptSignaturesTest {
     }
 
     private <T> T approved(Supplier<T> call) {
-        governed.approve(refused(call::get), governed.alice);
+        governed.approve(refused(() -> assertNotNull(call.get())), governed.alice);
         return call.get();
     }
 

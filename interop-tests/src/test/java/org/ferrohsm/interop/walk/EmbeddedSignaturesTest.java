@@ -311,6 +311,8 @@ class EmbeddedSignaturesTest extends SignedFilesFixture {
 
         refused(node.asUser("key sign-all {}", plan(inside + "," + beside)), "sign it again in a later run");
         refused(node.asUser("key sign-all {}", plan(beside + "," + beside)), "would be written twice");
+        String copy = beside.replace("}", ", \"out\": \"DIST/copy\"}");
+        refused(node.asUser("key sign-all {}", plan(beside + "," + copy)), "with the same key and format");
         refused(node.asUser("key sign-all {}", plan(inside.replace("*", "*.war"))), "line 2: no file matches");
         refused(node.asUser("key sign-all {}", plan(inside.replace("format", "fromat"))), "unknown field");
         refused(node.asUser("key sign-all {}", plan((beside + ",").repeat(20) + beside)), "must list 1 to 20");

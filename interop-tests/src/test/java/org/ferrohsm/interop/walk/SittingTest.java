@@ -286,6 +286,23 @@ class SittingTest extends SignedFilesFixture {
         assertTrue(Files.exists(folder.resolve("Release.asc")));
     }
 
+    @Test
+    void a_job_ends_when_a_later_request_is_denied_and_withdraws_the_first() throws IOException {
+        Answer stopped = node.watch(
+                remark -> listsIn(remark)
+                        .forEach(list ->
+                                as("bob", "deny {}", list.split(",", -1)[1]).succeeded()),
+                "key sign each --also each-set --format openpgp-clear --files {} --server {} --wait=2m",
+                file("Release", UUID.randomUUID().toString()),
+                service.url());
+
+        assertSays(
+                8,
+                stopped,
+                "denied",
+                "Withdrew request " + listsIn(stopped.text()).get(0).split(",", -1)[0]);
+    }
+
     private static List<String> listsIn(String text) {
         return LIST.matcher(text).results().map(MatchResult::group).toList();
     }
