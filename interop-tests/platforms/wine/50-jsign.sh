@@ -18,7 +18,7 @@ blocks() {
 
 # steps PATTERN: runs the page's commands that match
 steps() {
-    eval "$(blocks powershell | grep -E "$1" | uniq | sed 's/@args/$compared/')"
+    eval "$(blocks powershell | grep -E "$1" | uniq | sed "s/@args/${compared-}/")"
 }
 
 java() {
@@ -42,7 +42,6 @@ cp app.exe setup.exe
 
 steps '^ferrohsm (token|key generate|cert|approver) '
 steps '^ferrohsm policy' || [ $? = 17 ]
-export compared=''
 open_request
 steps 'approve .id'
 steps '^ferrohsm policy'

@@ -8,7 +8,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,7 +24,7 @@ final class FilePatterns {
 
     /** The files that the patterns select, sorted. One that begins with {@code !} takes away from those before it. */
     static List<Path> select(List<String> patterns) {
-        SortedSet<Path> selected = new TreeSet<>();
+        Set<Path> selected = new TreeSet<>();
         for (String pattern : patterns) {
             if (pattern.startsWith("!")) {
                 matches(pattern.substring(1)).forEach(selected::remove);
