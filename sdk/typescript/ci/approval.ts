@@ -37,7 +37,10 @@ export async function approved<T>(hsm: Client, calls: (() => Promise<T>)[], sign
     for (const call of calls) answers.push(await ask(call, open));
     const first = answers.find((answer) => answer instanceof ApprovalRequired);
     if (first) announce(first.page, [...open]);
-    for (const answer of answers) results.push(answer instanceof ApprovalRequired ? await decided(answer, open, signal) : answer);
+    for (const [index, answer] of answers.entries()) {
+      const later = answers.slice(index + 1).filter((other) => other instanceof ApprovalRequired);
+      results.push(answer instanceof ApprovalRequired ? await decided(answer, later, open, signal) : answer);
+    }
     return results;
   } finally {
     await withdrawAll(hsm, open).catch((failure) => runner.report("error", describe(failure)));
@@ -63,9 +66,9 @@ async function ask<T>(call: () => Promise<T>, open: Set<string>): Promise<T | Ap
   }
 }
 
-async function decided<T>(pending: ApprovalRequired<T>, open: Set<string>, signal: AbortSignal): Promise<T> {
+async function decided<T>(pending: ApprovalRequired<T>, later: ApprovalRequired[], open: Set<string>, signal: AbortSignal): Promise<T> {
   try {
-    const result = await wait(pending, signal);
+    const result = await wait(pending, later, signal);
     forget(open, pending.request);
     return result;
   } catch (error) {
@@ -79,7 +82,7 @@ function forget(open: Set<string>, request: string): void {
   runner.remember([...open].join(" "));
 }
 
-async function wait<T>(pending: ApprovalRequired<T>, signal: AbortSignal): Promise<T> {
+async function wait<T>(pending: ApprovalRequired<T>, later: ApprovalRequired[], signal: AbortSignal): Promise<T> {
   const deadline = runner.deadline();
   for (let reported = ""; Date.now() < deadline;) {
     let news;
@@ -89,10 +92,17 @@ async function wait<T>(pending: ApprovalRequired<T>, signal: AbortSignal): Promi
       if (!(error instanceof ApprovalRequired) && !mayPass(error)) throw error;
       news = await progress(pending, signal);
     }
+    for (const other of later) await requireNotStopped(other, signal);
     if (news !== reported) runner.report("info", reported = news);
     await sleep(PAUSE_MS / 4, undefined, { signal });
   }
   throw new Error("the job's time is nearly up, and the request has not been approved: give the job a longer timeout");
+}
+
+/** Fails if approvers have stopped the request, or it has expired. They would not vote on the rest of its link. */
+async function requireNotStopped(pending: ApprovalRequired, signal: AbortSignal): Promise<void> {
+  const state = await pending.status({ signal }).then(({ state }) => state, () => "unknown");
+  if (["denied", "revoked", "expired"].includes(state)) throw new Error(`the request ${pending.request} is ${state}, so nothing is signed`);
 }
 
 async function progress(pending: ApprovalRequired, signal: AbortSignal): Promise<string> {

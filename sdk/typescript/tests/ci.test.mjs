@@ -129,15 +129,26 @@ test("one approval covers a set, and a change, a cancellation or a signature in 
   assert.deepEqual([cancelled.code, cancelled.files, state], [1, ["a.jar", "b.jar"], "superseded"]);
 });
 
-test("a step with several keys prints one link for all its requests", async (t) => {
+async function stepWithTwoKeys() {
   const keys = await Promise.all(["ed25519", "ec:P-256"].map((type) => hsm.createKey(newLabel(), type, { tags: ["guarded"] })));
-  const certificates = [], links = [];
+  const certificates = [];
   for (const key of keys) {
     const pending = await key.setOpenPgpCertificate({ userId: "Acme <release@example.org>" }).catch((error) => error);
     await approve(pending.request);
     certificates.push(await pending.result());
   }
-  const inputs = { "key": keys.map(({ label }) => label).join("\n"), "public-key": certificates.join(""), "files": "Release", "format": "openpgp" };
+  return { "key": keys.map(({ label }) => label).join("\n"), "public-key": certificates.join(""), "files": "Release", "format": "openpgp" };
+}
+
+test("a step with several keys ends when its second request is denied, and withdraws the first", async (t) => {
+  const deny = (ids) => fetch(`${process.env.FERROHSM_TEST_CONTROL}/deny/${ids.split(",")[1]}`, { method: "POST" });
+  const { code, log, files, outputs } = await act(t, folderWith(t, { Release: TEXT }), await stepWithTwoKeys(), deny);
+  assert.deepEqual([code, files], [1, ["Release"]], log);
+  assert.ok(log.includes(`${outputs.request[1]} is denied`) && log.includes(`Withdrew the request ${outputs.request[0]}`), log);
+});
+
+test("a step with several keys prints one link for all its requests", async (t) => {
+  const inputs = await stepWithTwoKeys(), links = [];
   const { code, log, files, outputs } = await act(t, folderWith(t, { Release: TEXT }), inputs, (ids) => {
     links.push(ids);
     return approve(ids);

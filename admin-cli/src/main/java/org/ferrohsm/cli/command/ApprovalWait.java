@@ -5,6 +5,7 @@ package org.ferrohsm.cli.command;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -48,7 +49,7 @@ public final class ApprovalWait {
     private static final Set<Fault> DAEMON_GONE = Set.of(Fault.DEVICE_REMOVED, Fault.SESSION_HANDLE_INVALID);
 
     private final Invocation invocation;
-    private final @Nullable Duration limit;
+    private @Nullable Duration limit;
     private final Supplier<Optional<Hsm>> daemon;
     private BooleanSupplier canRerun = () -> false;
     private @Nullable Instant deadline;
@@ -71,6 +72,13 @@ public final class ApprovalWait {
     /** Says whether the running verb takes a {@link Rerun}. */
     void allowRerun(BooleanSupplier isPossible) {
         canRerun = isPossible;
+    }
+
+    /** Makes the running verb wait even without {@code --wait}. */
+    public void imply() {
+        if (limit == null) {
+            limit = new WaitOption().convert(WaitOption.UNLIMITED);
+        }
     }
 
     public boolean isWanted() {
@@ -106,7 +114,7 @@ public final class ApprovalWait {
                 if (id == null || !isWanted() || opening || e == givenUp) {
                     throw e;
                 }
-                approved = await(id, approved);
+                approved = await(id, approved, List.of());
             }
         }
     }
@@ -122,7 +130,8 @@ public final class ApprovalWait {
             announceAll(List.copyOf(waiting.values()));
             for (Map.Entry<Integer, UUID> request : waiting.entrySet()) {
                 // Made again after a denial or an expiry, the call would ask again. A new policy ends all requests.
-                if (await(request.getValue(), Optional.empty()).isEmpty()) {
+                if (await(request.getValue(), Optional.empty(), waiting.values())
+                        .isEmpty()) {
                     break;
                 }
                 results.put(request.getKey(), repeat(calls.get(request.getKey())));
@@ -182,12 +191,7 @@ public final class ApprovalWait {
 
     /** The link to these requests or, without a service, the command that approves them. */
     private String waysToVote(List<UUID> ids) {
-        String url = invocation.config().value(ConfigKey.SERVE_URL).replaceFirst("/+$", "");
-        return url.isEmpty()
-                ? RequestLink.lists(ids).stream()
-                        .map(list -> "ferrohsm approval approve " + list + " --key FILE")
-                        .collect(Collectors.joining("\n"))
-                : String.join("\n", RequestLink.to(url, ids));
+        return RequestLink.waysToVote(invocation.config().value(ConfigKey.SERVE_URL), ids);
     }
 
     private Hsm connect() {
@@ -202,15 +206,15 @@ public final class ApprovalWait {
                 .orElseThrow(() -> refused("request " + id + " no longer exists"));
     }
 
-    /** The request once it is approved; empty if a new policy has ended it. */
-    private Optional<Request> await(UUID id, Optional<Request> before) {
+    /** The request once it is approved; empty if a new policy has ended it. It fails if one of {@code together} is stopped. */
+    private Optional<Request> await(UUID id, Optional<Request> before, Collection<UUID> together) {
         try (Hsm hsm = connect()) {
             Requests requests = holding(hsm, id);
             before.filter(earlier -> isUnused(requests, earlier.id())).ifPresent(earlier -> {
                 throw refused("the data or the key changed while the command waited, so the approval of request "
                         + earlier.id() + " does not fit. Request " + id + " is for the new state");
             });
-            return watch(requests, id);
+            return watch(requests, id, together);
         } catch (HsmException e) {
             if (e.request() != null) {
                 throw e;
@@ -256,7 +260,7 @@ public final class ApprovalWait {
         return requests.find(id).isPresent() && requests.state(id) == RequestState.APPROVED;
     }
 
-    private Optional<Request> watch(Requests requests, UUID id) throws InterruptedException {
+    private Optional<Request> watch(Requests requests, UUID id, Collection<UUID> together) throws InterruptedException {
         announce(requests.find(id).orElseThrow().request());
         Set<String> named = new HashSet<>();
         while (true) {
@@ -264,6 +268,7 @@ public final class ApprovalWait {
             // In this order, the record has every vote that led to the state.
             RequestState state = requests.state(id);
             RequestRecord record = requests.find(id).orElseThrow(() -> refused("request " + id + " no longer exists"));
+            together.forEach(other -> requireNotStopped(requests, other));
             if (!state.isOver()) {
                 report(record, requests.voters(record.request()), named);
             }
@@ -285,6 +290,19 @@ public final class ApprovalWait {
                 TimeUnit.MILLISECONDS.sleep(MILLIS_BETWEEN_LOOKS);
             }
         }
+    }
+
+    /** Fails if approvers have stopped the request, or it has expired. They would not vote on the rest of its link. */
+    private static void requireNotStopped(Requests requests, UUID id) {
+        String state = requests.state(id).name().toLowerCase(Locale.ROOT);
+        if (isStopped(state)) {
+            throw ended(id, state, RequestWording.reason(requests.find(id).orElseThrow(), requests.people()));
+        }
+    }
+
+    /** Whether a request in this state, in lower case, has ended by a vote or by time. */
+    public static boolean isStopped(String state) {
+        return Set.of("denied", "revoked", "expired").contains(state);
     }
 
     private void announce(Request request) {

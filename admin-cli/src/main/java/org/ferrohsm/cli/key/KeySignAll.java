@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
         name = "sign-all",
         description = {
             "signs a release with several keys and formats, which approvers decide in one sitting",
-            "It opens all requests before it waits, and writes all signatures or none."
+            "It opens all requests, waits for them even without --wait, and writes all signatures or none."
         })
 public final class KeySignAll extends Verb {
     @Parameters(paramLabel = "FILE", description = "the signing file, in JSON: the keys, formats and files")
@@ -30,6 +30,8 @@ public final class KeySignAll extends Verb {
 
     @Override
     protected ExitCode run() {
+        // A run that ended while one request waits would drop the signatures of the others, and their votes with them.
+        invocation.approvals().imply();
         new SigningRun(SigningFile.read(file, invocation)).run(invocation, keys);
         return ExitCode.OK;
     }

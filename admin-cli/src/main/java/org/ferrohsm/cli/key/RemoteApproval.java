@@ -104,7 +104,7 @@ final class RemoteApproval {
     Optional<CliException> refusal() {
         JsonNode request = send(Call.get("/api/v1/requests/" + id)).require().json();
         String state = request.path("state").asText();
-        return Set.of("denied", "revoked", "expired").contains(state)
+        return ApprovalWait.isStopped(state)
                 ? Optional.of(
                         ApprovalWait.ended(id, state, request.path("reason").asText()))
                 : Optional.empty();

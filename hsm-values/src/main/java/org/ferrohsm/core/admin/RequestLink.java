@@ -29,4 +29,13 @@ public final class RequestLink {
     public static List<String> to(String base, List<UUID> ids) {
         return lists(ids).stream().map(list -> base + PATH + list).toList();
     }
+
+    /** The links, one in each line or, if {@code serviceUrl} is empty, the commands that approve these requests. */
+    public static String waysToVote(String serviceUrl, List<UUID> ids) {
+        return serviceUrl.isEmpty()
+                ? lists(ids).stream()
+                        .map(list -> "ferrohsm approval approve " + list + " --key FILE")
+                        .collect(Collectors.joining("\n"))
+                : String.join("\n", to(serviceUrl.replaceFirst("/+$", ""), ids));
+    }
 }

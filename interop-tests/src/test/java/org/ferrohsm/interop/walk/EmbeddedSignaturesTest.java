@@ -283,7 +283,7 @@ class EmbeddedSignaturesTest extends SignedFilesFixture {
         String line = "key sign-all {} " + where.replace("URL", service.url().toString());
 
         List<String> requests = Pattern.compile("[0-9a-f]{8}-[0-9a-f-]{27}")
-                .matcher(node.run(line, plan).text())
+                .matcher(node.run(line + " --wait=1s", plan).text())
                 .results()
                 .map(found -> found.group())
                 .distinct()
@@ -292,9 +292,11 @@ class EmbeddedSignaturesTest extends SignedFilesFixture {
         assertArrayEquals(program(where), Files.readAllBytes(app));
         for (String request : requests) {
             show(request, folder.resolve("dist")).succeeded();
-            approve(request);
         }
-        node.run(line, plan).succeeded();
+        // A run that finds only some approvals keeps their signatures, and waits for the rest.
+        approve(requests.get(0));
+        node.watch(remark -> requests.stream().skip(1).filter(remark::contains).forEach(id -> approve(id)), line, plan)
+                .succeeded();
 
         tool("osslsigncode", "verify", "-CAfile", pem("each-rsa"), "-in", app);
         assertTrue(jarsigner(lib).contains("jar verified"));
@@ -324,7 +326,8 @@ class EmbeddedSignaturesTest extends SignedFilesFixture {
         write("dist/app.exe", program("saved"));
         String text = Files.readString(plan("""
                 {"key": "each-rsa", "format": "authenticode", "certificate": "RSA", "files": "DIST/*", "description": "T\u00fcr"}"""));
-        Function<byte[], Answer> sign = saved -> node.asUser("key sign-all {}", node.write("saved.json", saved));
+        Function<byte[], Answer> sign =
+                saved -> node.asUser("key sign-all {} --wait=1s", node.write("saved.json", saved));
 
         String request = requestOf(sign.apply(text.getBytes(UTF_8)));
         for (String saved : List.of("\ufeff" + text.replace("\n", "\r\n"), text.replace("\u00fc", "\\u00fc"))) {

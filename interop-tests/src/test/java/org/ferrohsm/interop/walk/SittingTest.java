@@ -286,21 +286,19 @@ class SittingTest extends SignedFilesFixture {
         assertTrue(Files.exists(folder.resolve("Release.asc")));
     }
 
-    @Test
-    void a_job_ends_when_a_later_request_is_denied_and_withdraws_the_first() throws IOException {
+    @ParameterizedTest
+    @MethodSource("jobs")
+    void a_job_ends_when_a_later_request_is_denied(String how) throws IOException {
         Answer stopped = node.watch(
                 remark -> listsIn(remark)
                         .forEach(list ->
                                 as("bob", "deny {}", list.split(",", -1)[1]).succeeded()),
-                "key sign each --also each-set --format openpgp-clear --files {} --server {} --wait=2m",
-                file("Release", UUID.randomUUID().toString()),
-                service.url());
+                "key sign each --also each-set --format openpgp-clear --files {} --wait=2m " + how,
+                file("Release", UUID.randomUUID().toString()));
 
-        assertSays(
-                8,
-                stopped,
-                "denied",
-                "Withdrew request " + listsIn(stopped.text()).get(0).split(",", -1)[0]);
+        String[] ids = listsIn(stopped.text()).get(0).split(",", -1);
+        assertSays(8, stopped, "request " + ids[1] + " was denied");
+        assertEquals(how.contains("--server"), stopped.text().contains("Withdrew request " + ids[0]));
     }
 
     private static List<String> listsIn(String text) {
