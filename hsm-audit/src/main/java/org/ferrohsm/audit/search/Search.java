@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ferrohsm.audit.log.Segments;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.RequesterId;
@@ -140,11 +141,11 @@ final class Search {
         return new EventLog.Notices(notices, next);
     }
 
-    /** A message needs no other records than those with a job's origin or a vote's comment. */
+    /** A message needs no other records than those with a job's origin, the mark of a set of files, or a vote's comment. */
     private Event forNotice(EventRecords event) {
         List<Entry> shown = event.records().stream()
-                .filter(entry -> !entry.text("origin").isEmpty()
-                        || !entry.text("comment").isEmpty())
+                .filter(entry -> Stream.of("origin", "input", "comment")
+                        .anyMatch(name -> !entry.text(name).isEmpty()))
                 .toList();
         return event(event, shown, true);
     }

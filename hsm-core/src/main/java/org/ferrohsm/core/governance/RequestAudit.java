@@ -10,6 +10,7 @@ import org.ferrohsm.core.admin.DataChecksum;
 import org.ferrohsm.core.admin.JobOrigin;
 import org.ferrohsm.core.admin.SignedData;
 import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.governance.approval.FileList;
 import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestWording;
@@ -36,6 +37,9 @@ final class RequestAudit {
         }
         if (request.purpose() != null) {
             event.detail("purpose", request.purpose());
+        }
+        if (FileList.isSubjectOf(request)) {
+            event.detail("input", "files");
         }
         DataChecksum.in(request.description()).ifPresent(checksum -> event.detail(SignedData.CHECKSUM, checksum));
         RequestWording.origin(request).ifPresent(job -> {

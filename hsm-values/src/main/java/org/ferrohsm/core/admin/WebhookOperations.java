@@ -60,17 +60,22 @@ public interface WebhookOperations {
                     .findFirst();
         }
 
-        /** The notices at the start of a list that say the same of requests of one CI job, as many as one link takes. */
+        /** What a job's requests have in common. A job without an origin is known only by asking for signatures of files. */
+        private Optional<String> job() {
+            return opening("origin").or(() -> opening("input"));
+        }
+
+        /** The notices at the start of a list that say the same of requests of one job, as many as one link takes. */
         public static List<Notice> ofOneJob(List<Notice> notices) {
             Notice first = notices.get(0);
-            Optional<String> job = first.opening("origin");
+            Optional<String> job = first.job();
             return notices.stream()
                     .takeWhile(each -> job.isPresent()
                             && each.type == first.type
                             && each.type != NoticeType.EMERGENCY
                             && each.type != NoticeType.CHANGE_MADE
                             && each.event.actor().equals(first.event.actor())
-                            && each.opening("origin").equals(job))
+                            && each.job().equals(job))
                     .limit(RequestLink.MOST)
                     .toList();
         }

@@ -357,6 +357,22 @@ class WebhooksTest {
         assertTrue(lastInChat().contains("3 requests approved") && lastInChat().contains(link), lastInChat());
     }
 
+    @Test
+    void a_job_with_an_api_token_gets_one_message_for_its_sets_of_files() throws Exception {
+        add("mattermost");
+        govern();
+        send();
+        List<String> ids = new ArrayList<>();
+        for (String name : List.of("a", "b")) {
+            ids.add(all.post("keys/release/sign-files", "{'files':[{'name':'%s','data':'AAAA'}]}", name)
+                    .expect(202)
+                    .text("request"));
+            assertEquals(List.of(), send());
+        }
+        site.pass(Duration.ofSeconds(5));
+        assertOneInChat("2 requests for approval", "/#/requests/" + String.join(",", ids) + ")");
+    }
+
     private void assertOneInChat(String... parts) {
         assertEquals(
                 1,
