@@ -110,7 +110,15 @@ static CK_RV call_by_memory(struct connection *connection, struct message *messa
 
 CK_RV connection_call(struct connection *connection, struct message *message, size_t request, size_t *response, bool *sent)
 {
-    return connection->shared ? call_by_memory(connection, message, request, response, sent) : call_by_socket(connection, message, request, response, sent);
+    if (!connection->shared) {
+        return call_by_socket(connection, message, request, response, sent);
+    }
+    CK_RV rv = call_by_memory(connection, message, request, response, sent);
+    while (rv == CKR_OK && protocol_take_notice(message->data, *response)) {
+        /* The notice has overwritten the request, so that counts as sent whatever happens now. */
+        rv = call_by_memory(connection, message, CONFIRMATION_SIZE, response, &(bool){false});
+    }
+    return rv;
 }
 
 void connection_forked(struct connection *connection)

@@ -12,7 +12,7 @@ bool debug_wanted(void);
 /* Writes one line "ferrohsm: ..." to stderr if explanations are wanted, nothing else. */
 void debug(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
-/* The same, wanted or not. Only for what would otherwise cost keys or hide them. */
+/* The same, wanted or not. Only for what would otherwise cost keys or hide them, and for notices. */
 void warn_user(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
 /* Replaces what a terminal could take for a command. */

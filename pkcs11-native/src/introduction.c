@@ -45,7 +45,7 @@ bool introduction_write(char lines[INTRODUCTION_SIZE], const char *settings)
     if (getrandom(instance, sizeof instance, 0) != sizeof instance) {
         return false;
     }
-    sprintf(lines, "ferrohsm=1\npid=%ld\n", (long) getpid());
+    sprintf(lines, "ferrohsm=1\nnotices=1\npid=%ld\n", (long) getpid());
     add_line(lines, "application=", os_program_name(), 255);
     char *end = lines + strlen(lines);
     end += sprintf(end, "instance=%016llx%016llx\n", instance[0], instance[1]);

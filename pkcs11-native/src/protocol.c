@@ -6,12 +6,14 @@
 #include <string.h>
 
 #include "debug.h"
+#include "functions.h"
 #include "stream.h"
 
 #define VERSION 2
 #define HEADER ((size_t) 12)
 #define CODE 1
 #define LONGEST_OPTION 16
+#define LONGEST_NOTICE 4096
 #define LOOKS 100
 #define LONGEST_PAUSE 63
 
@@ -118,13 +120,22 @@ void protocol_await(int fd, struct spin_state *spin)
     }
 }
 
-CK_RV protocol_receive(int fd, struct message *message, size_t *response, int *descriptor)
+bool protocol_take_notice(unsigned char *answer, size_t length)
+{
+    /* The text follows the id, the signature and its own length. */
+    const size_t text = 8 + strlen(RESPONSE_C_Notice) + 4;
+    if (length < text || length > LONGEST_NOTICE || protocol_call(answer) != CALL_C_Notice) {
+        return false;
+    }
+    warn_user("%.*s", (int) (length - text), answer + text);
+    memset(answer + 4, 0, length - 4);
+    return true;
+}
+
+static CK_RV receive_frame(int fd, struct message *message, size_t *response, int *descriptor)
 {
     unsigned char header[HEADER];
     size_t got = 0;
-    if (descriptor != NULL) {
-        *descriptor = -1;
-    }
     while (got < HEADER) {
         struct iovec parts[] = {{header + got, HEADER - got}, {message->data, message->capacity}};
         size_t more = stream_receive(fd, parts, 2, descriptor);
@@ -154,4 +165,17 @@ CK_RV protocol_receive(int fd, struct message *message, size_t *response, int *d
     }
     *response = length;
     return CKR_OK;
+}
+
+CK_RV protocol_receive(int fd, struct message *message, size_t *response, int *descriptor)
+{
+    if (descriptor != NULL) {
+        *descriptor = -1;
+    }
+    CK_RV rv = receive_frame(fd, message, response, descriptor);
+    while (rv == CKR_OK && protocol_take_notice(message->data, *response)) {
+        bool confirmed = protocol_send(fd, OPTION_NONE, message->data, CONFIRMATION_SIZE);
+        rv = confirmed && stream_await(fd, -1) ? receive_frame(fd, message, response, descriptor) : CKR_DEVICE_REMOVED;
+    }
+    return rv;
 }

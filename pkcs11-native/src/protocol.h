@@ -57,10 +57,15 @@ void spin_ended(struct spin_state *spin, bool helped);
 void protocol_await(int fd, struct spin_state *spin);
 
 /*
- * Receives a frame into the message. CKR_DEVICE_REMOVED if the daemon goes before it has answered. Unless `descriptor` is NULL, it gets the
- * descriptor that came with the frame, or -1, whatever the result.
+ * Receives an answer into the message, and prints the notices before it. CKR_DEVICE_REMOVED if the daemon goes before it has answered.
+ * Unless `descriptor` is NULL, it gets the descriptor that came with the frame, or -1, whatever the result.
  */
 CK_RV protocol_receive(int fd, struct message *message, size_t *response, int *descriptor);
+
+#define CONFIRMATION_SIZE ((size_t) 8)
+
+/* If the answer is a notice, prints it, replaces it with the request that confirms it, and returns true. */
+bool protocol_take_notice(unsigned char *answer, size_t length);
 
 /* Returns a message's CALL_* id. */
 uint32_t protocol_call(const unsigned char *message);

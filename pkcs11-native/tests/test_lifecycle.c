@@ -139,7 +139,7 @@ static void the_initialize_message_names_the_application_and_its_process(void)
 {
     char wanted[400];
     fake_initialise();
-    int length = snprintf(wanted, sizeof wanted, "ferrohsm=1\npid=%ld\napplication=%s\ninstance=", (long) getpid(), os_program_name());
+    int length = snprintf(wanted, sizeof wanted, "ferrohsm=1\nnotices=1\npid=%ld\napplication=%s\ninstance=", (long) getpid(), os_program_name());
     CHECK(strncmp(os_program_name(), "test_lifecycle", 14) == 0);
     size_t head = 8 + 5 + 1 + 4 + 41 + 1 + 1 + 4;
     CHECK(fake.request_length == head + (size_t) length + 32 + 2);

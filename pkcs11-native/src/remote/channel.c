@@ -149,7 +149,12 @@ enum delivery channel_call(struct channel *channel, unsigned flags, const unsign
         if (goodbye) {
             channel_fail(channel, "it is stopping");
         }
-        if (number != 0 || goodbye) {
+        unsigned char *message = answer->buffer.data + answer->options;
+        if (number != 0 && protocol_take_notice(message, answer->end - answer->options)) {
+            if (!send_frame(channel, flags, message, CONFIRMATION_SIZE)) {
+                break;
+            }
+        } else if (number != 0 || goodbye) {
             return answer_decode(answer, (uint32_t) protocol_call(request)) || channel_fail(channel, "its answer is malformed") ? ANSWERED : UNANSWERED;
         }
         if (bell_time() >= channel->limit) {

@@ -38,6 +38,7 @@ extern int steps;
 void run_sequence(void);
 void run_trips(void);
 void run_changes(void);
+void run_notices(void);
 void run_hosts(void);
 void run_crowd(void);
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
 /*
- * batches LIBRARY sequence SEED STEPS | trips | changes | hosts | crowd: uses the library in the ways that its batches must survive. The user's PIN in
+ * batches LIBRARY sequence SEED STEPS | trips | changes | notices | hosts | crowd: uses the library in the ways that its batches must survive. The user's PIN in
  * slot 0 is user-1234.
  */
 #include <dlfcn.h>
@@ -98,6 +98,8 @@ int main(int argc, char **argv)
         run_trips();
     } else if (strcmp(argv[2], "changes") == 0) {
         run_changes();
+    } else if (strcmp(argv[2], "notices") == 0) {
+        RUN(run_notices);
     } else if (strcmp(argv[2], "hosts") == 0) {
         run_hosts();
     } else {

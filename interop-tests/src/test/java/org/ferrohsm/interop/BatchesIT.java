@@ -90,13 +90,30 @@ class BatchesIT {
 
     @Test
     void the_very_next_call_sees_what_another_process_has_changed() throws IOException {
-        Home home = home("changes", SOCKET_ONLY, "approval.wait = 600")
-                .with("FERROHSM", Product.built().command().toString())
+        run(withApprovedPolicy(home("changes", SOCKET_ONLY, "approval.wait = 600")), library(), "changes");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"auto", "embedded"})
+    void a_waiting_call_prints_its_link_and_then_gets_its_result(String mode) throws IOException {
+        Home home = withApprovedPolicy(home("notices", "approval.wait = 100", "serve.url = https://hsm.example/"));
+
+        String errors =
+                run(home.with("FERROHSM_MODE", mode), library(), "notices").errors();
+
+        String notice = "ferrohsm: Waiting for approval: https://hsm.example/#/requests/[0-9a-f-]{36}";
+        assertEquals(
+                2,
+                errors.lines().filter(line -> line.matches(notice)).distinct().count(),
+                errors);
+    }
+
+    private static Home withApprovedPolicy(Home home) {
+        home.with("FERROHSM", Product.built().command().toString())
                 .with("PIN", Home.PIN)
                 .with("SO_PIN", Home.SO_PIN);
         home.run("sh", "-ec", APPROVE_A_POLICY).succeeded();
-
-        run(home, library(), "changes");
+        return home;
     }
 
     @Test

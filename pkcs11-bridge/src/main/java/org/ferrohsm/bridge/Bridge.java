@@ -38,6 +38,7 @@ public final class Bridge {
                 new Handlers(),
                 Protocol.CURRENT,
                 new DebugLog(environment, debug));
+        library.sendNoticesTo(log::notice);
     }
 
     /** For calls about {@code library} in messages of {@code protocol}; many may share their handlers. */

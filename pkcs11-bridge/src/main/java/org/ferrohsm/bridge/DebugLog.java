@@ -14,7 +14,7 @@ import org.ferrohsm.wire.internal.MalformedMessageException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs failed calls. If FERROHSM_DEBUG is set and not empty, each gets a line. Otherwise a host program's output gets nothing,
+ * Logs failed calls. If FERROHSM_DEBUG is set and not empty, each gets a line. Otherwise a host program's output gets only notices,
  * and a daemon's log only its internal errors and what is wrong with the store.
  */
 public final class DebugLog {
@@ -41,6 +41,11 @@ public final class DebugLog {
     public static DebugLog ofDaemon(
             Map<String, String> environment, Consumer<String> lines, BoundedFailureLog failures) {
         return new DebugLog(environment, lines, failures);
+    }
+
+    /** Writes a line for the user of a host program, whether or not FERROHSM_DEBUG is set. */
+    void notice(String line) {
+        lines.accept(line);
     }
 
     /** Says that {@code call} ended with {@code returnValue}, and why. */

@@ -41,7 +41,7 @@ class MalformedRequestTest {
     }
 
     private static Set<Call> notSupported() {
-        Set<Call> calls = EnumSet.of(Call.ERROR, Call.C_Remote, Call.C_Attach);
+        Set<Call> calls = EnumSet.of(Call.ERROR, Call.C_Remote, Call.C_Attach, Call.C_Notice);
         calls.addAll(EnumSet.range(Call.C_MessageEncryptInit, Call.C_EncryptMessageNext));
         calls.addAll(EnumSet.range(Call.C_MessageDecryptInit, Call.C_DecryptMessageNext));
         return calls;

@@ -4,6 +4,7 @@ package org.ferrohsm.client.daemon;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -109,7 +110,16 @@ final class Connection {
             frames.encode(call, request);
             frames.send();
             // The HTTP service makes such calls, and has other work for its cores.
-            return decode(call, frames.receive(call != Call.C_Administer), answer);
+            WireReader in = frames.receive(call != Call.C_Administer);
+            while (frames.isNotice()) {
+                Notice.log(Objects.requireNonNull(
+                        decode(Call.C_Notice, in, WireReader::text).result()));
+                frames.wipe();
+                frames.encode(Call.C_Notice, out -> {});
+                frames.send();
+                in = frames.receive(false);
+            }
+            return decode(call, in, answer);
         } catch (UnansweredException e) {
             throw e;
         } catch (IOException e) {

@@ -135,6 +135,11 @@ final class Frames {
         return new WireReader(frame, length);
     }
 
+    /** Whether what was received last is a notice, after which the answer is still to come. */
+    boolean isNotice() {
+        return frame.limit() >= Integer.BYTES && frame.getInt(0) == Call.C_Notice.id();
+    }
+
     /** Wipes the request and the answer, and shrinks an unusually large buffer. */
     void wipe() {
         overwrite(used);

@@ -43,7 +43,7 @@ public record Program(String name, String purpose, CallerSettings settings) {
     }
 
     private byte[] introduction(String instance, String moreLines) {
-        String text = "ferrohsm=1\npid=" + ProcessHandle.current().pid()
+        String text = "ferrohsm=1\nnotices=1\npid=" + ProcessHandle.current().pid()
                 + "\napplication="
                 + name.substring(0, Math.min(name.length(), LONGEST_NAME)).replace('\n', ' ')
                 + "\ninstance=" + instance

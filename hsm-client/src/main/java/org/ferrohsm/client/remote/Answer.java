@@ -54,6 +54,11 @@ final class Answer implements AutoCloseable {
         return report;
     }
 
+    /** Whether it is a notice, after which the answer is still to come. */
+    boolean isNotice() {
+        return isOk() && reader().u32() == Call.C_Notice.id();
+    }
+
     /** Whether the login has ended or was refused, as when the credential has been revoked. */
     boolean isAboutLogin() {
         Fault fault = failure().fault();

@@ -11,9 +11,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.ferrohsm.client.daemon.Notice;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.wire.Call;
 import org.ferrohsm.wire.Remote;
+import org.ferrohsm.wire.WireReader;
 
 /** One connection to a relay, for one call at a time. */
 final class Connection implements AutoCloseable {
@@ -84,6 +86,15 @@ final class Connection implements AutoCloseable {
      * @throws IOException if no answer comes, or one that cannot be read
      */
     Answer exchange(Request request, int flags, BooleanSupplier overdue) throws IOException {
+        Answer answer = roundTrip(request, flags, overdue);
+        while (answer.isNotice()) {
+            Notice.log(answer.read(Call.C_Notice, WireReader::text));
+            answer = roundTrip(Request.of(Call.C_Notice, out -> {}), flags, overdue);
+        }
+        return answer;
+    }
+
+    private Answer roundTrip(Request request, int flags, BooleanSupplier overdue) throws IOException {
         return TlsCode.run(() -> {
             number = number == -1 ? 1 : number + 1;
             ByteBuffer header = ByteBuffer.allocate(Remote.HEADER + 1);

@@ -159,7 +159,8 @@ final class ServiceParts {
         governed = new Governance(transactions, directory, ledger, audit, voteCounter, random, clock);
 
         modules = governed.modules();
-        awaited = new AwaitedCalls(governed, System::nanoTime, config.approvalWait());
+        awaited =
+                new AwaitedCalls(governed, System::nanoTime, config.approvalWait(), config.value(ConfigKey.SERVE_URL));
         ValueIndex values = new ValueIndex(random);
         KeyRecords records = new KeyRecords(root, random);
         gate = new Gate(

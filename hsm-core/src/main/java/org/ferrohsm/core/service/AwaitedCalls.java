@@ -3,11 +3,14 @@
 package org.ferrohsm.core.service;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.ferrohsm.core.admin.RequestLink;
 import org.ferrohsm.core.call.OperationKind;
 import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.fault.Fault;
@@ -33,11 +36,13 @@ public final class AwaitedCalls {
     private final Governance governance;
     private final LongSupplier nanoTime;
     private final Duration patience;
+    private final String serviceUrl;
 
-    public AwaitedCalls(Governance governance, LongSupplier nanoTime, Duration patience) {
+    public AwaitedCalls(Governance governance, LongSupplier nanoTime, Duration patience, String serviceUrl) {
         this.governance = governance;
         this.nanoTime = nanoTime;
         this.patience = patience;
+        this.serviceUrl = serviceUrl;
     }
 
     /**
@@ -48,9 +53,21 @@ public final class AwaitedCalls {
      * @param running the operation that it ends, null if it needs none
      * @param mayWait whether the caller can be kept waiting for as long as the configuration says
      * @param abandoned whether nobody awaits the call's answer any more
+     * @param notices takes a line for the program's user when the call begins to wait. It can end the call with an exception
      */
     public record AwaitedFunction(
-            String name, long flag, @Nullable OperationKind running, boolean mayWait, BooleanSupplier abandoned) {}
+            String name,
+            long flag,
+            @Nullable OperationKind running,
+            boolean mayWait,
+            BooleanSupplier abandoned,
+            Consumer<String> notices) {
+        /** One whose caller takes no notices. */
+        public AwaitedFunction(
+                String name, long flag, @Nullable OperationKind running, boolean mayWait, BooleanSupplier abandoned) {
+            this(name, flag, running, mayWait, abandoned, line -> {});
+        }
+    }
 
     /** Lets the operations of a session wait, if that is what its kind or the configuration asks for. */
     public void prepare(Session session) {
@@ -110,10 +127,16 @@ public final class AwaitedCalls {
             Session session, AwaitedFunction function, Supplier<T> again, UUID opened, HsmException refusal) {
         long began = nanoTime.getAsLong();
         UUID request = opened;
+        UUID announced = null;
         boolean done = false;
         try {
             while (true) {
                 RunningCall.suspend();
+                if (function.mayWait() && !request.equals(announced)) {
+                    announced = request;
+                    function.notices()
+                            .accept("Waiting for approval: " + RequestLink.waysToVote(serviceUrl, List.of(request)));
+                }
                 awaitChange(session, function, request, began, refusal);
                 RunningCall.checkpoint();
                 try {

@@ -23,11 +23,11 @@ import java.security.PrivateKey;
 import java.security.Security;
 import java.security.Signature;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.logging.Logger;
 import javax.crypto.Cipher;
 import javax.crypto.KeyGenerator;
 import javax.crypto.SecretKey;
@@ -215,7 +215,7 @@ class RemoteProviderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"remote", "daemon"})
-    void a_programs_own_wait_and_purpose_reach_the_daemon(String way) throws Exception {
+    void a_program_waits_with_its_own_purpose_and_logs_its_request(String way) throws Exception {
         String place = way.equals("remote")
                 ? "remote = " + file
                 : "mode = daemon\ndaemon.socket = " + nodes.admin().socket();
@@ -226,18 +226,21 @@ class RemoteProviderTest {
         Signature signature = Signature.getInstance("SHA256withECDSA", provider);
         signature.initSign((PrivateKey) store.getKey("web-release", null));
         signature.update(("through " + way).getBytes(UTF_8));
-        List<String> earlier = requests();
-        CompletableFuture<byte[]> waiting = CompletableFuture.supplyAsync(() -> Node.unchecked(signature::sign));
-        List<String> opened = new ArrayList<>();
-        while (opened.isEmpty()) {
-            assertFalse(waiting.isDone());
-            opened.addAll(requests());
-            opened.removeAll(earlier);
+        CompletableFuture<String> notice = new CompletableFuture<>();
+        Logger logger = Logger.getLogger("org.ferrohsm.client");
+        logger.setFilter(logged -> !notice.complete(logged.getMessage()));
+        try {
+            CompletableFuture<byte[]> waiting = CompletableFuture.supplyAsync(() -> Node.unchecked(signature::sign));
+            String line =
+                    String.valueOf(CompletableFuture.anyOf(notice, waiting).get());
+            String request = line.replaceFirst("^Waiting for approval: .*([0-9a-f-]{36}).*", "$1");
+            assertTrue(nodes.admin().run("approval show {}", request).result().contains("by way of " + way), line);
+            vote(request, "ann");
+            vote(request, "bob");
+            assertTrue(waiting.get().length > 0);
+        } finally {
+            logger.setFilter(null);
         }
-        assertTrue(nodes.admin().run("approval show {}", opened.get(0)).result().contains("by way of " + way));
-        vote(opened.get(0), "ann");
-        vote(opened.get(0), "bob");
-        assertTrue(waiting.get().length > 0);
     }
 
     @Test

@@ -17,8 +17,8 @@ final class Awaiting {
 
     /** Ends an operation of the session. */
     static Output last(Library library, Session session, Call call, OperationKind kind, Supplier<Output> step) {
-        AwaitedFunction function =
-                new AwaitedFunction(call.name(), kind.flag(), kind, library.mayWait(), library::isAbandoned);
+        AwaitedFunction function = new AwaitedFunction(
+                call.name(), kind.flag(), kind, library.mayWait(), library::isAbandoned, library::notice);
         return library.awaited()
                 .run(
                         session,
@@ -37,7 +37,7 @@ final class Awaiting {
             Supplier<T> operation,
             Function<T, Completed> completed) {
         AwaitedFunction function =
-                new AwaitedFunction(call.name(), flag, null, library.mayWait(), library::isAbandoned);
+                new AwaitedFunction(call.name(), flag, null, library.mayWait(), library::isAbandoned, library::notice);
         return library.awaited().run(session, function, operation, operation, completed);
     }
 

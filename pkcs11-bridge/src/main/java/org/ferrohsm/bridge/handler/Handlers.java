@@ -71,6 +71,8 @@ public final class Handlers {
         calls.add(Call.C_Batch);
         // These begin a connection, which answers them itself.
         calls.addAll(EnumSet.of(Call.C_Remote, Call.C_Attach));
+        // A call that has sent a notice reads its confirmation itself.
+        calls.add(Call.C_Notice);
         /* What other clients send in their place holds pointers into their own memory. */
         calls.addAll(EnumSet.of(
                 Call.C_MessageEncryptInit,

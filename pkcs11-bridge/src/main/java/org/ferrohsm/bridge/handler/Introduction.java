@@ -16,9 +16,16 @@ import org.ferrohsm.core.fault.Fault;
  * @param purpose what it is doing, for approvers
  * @param resumes the move of a network client whose application it wants to go on with, or 0
  * @param isCommand whether it is {@code ferrohsm}, which would otherwise open the store itself
+ * @param takesNotices whether it knows C_Notice
  */
 public record Introduction(
-        String application, String instance, String purpose, CallerSettings settings, long resumes, boolean isCommand) {
+        String application,
+        String instance,
+        String purpose,
+        CallerSettings settings,
+        long resumes,
+        boolean isCommand,
+        boolean takesNotices) {
     private static final String OURS = "ferrohsm=";
     private static final int LONGEST_NAME = 128;
     private static final int LONGEST_INSTANCE = 64;
@@ -41,7 +48,8 @@ public record Introduction(
                 printable(valueOf("purpose=", ours), LONGEST_PURPOSE),
                 CallerSettings.ofLines(ours),
                 move(valueOf("resume=", ours)),
-                valueOf("command=", ours).equals("1"));
+                valueOf("command=", ours).equals("1"),
+                valueOf("notices=", ours).equals("1"));
     }
 
     /** The name that the audit records give to the program. */

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.ferrohsm.core.admin.Administration;
 import org.ferrohsm.core.admin.local.LocalAdministration;
@@ -54,6 +55,9 @@ public final class Library {
     /** Whether the running call may wait for approval. Only a daemon gets batches, and has one thread for each library. */
     private boolean mayWait = true;
 
+    private volatile Consumer<String> notices = line -> {};
+    private volatile boolean takesNotices;
+
     /** A library whose applications come from {@code applications}. */
     public Library(Applications applications) {
         this.applications = applications;
@@ -61,12 +65,24 @@ public final class Library {
     }
 
     /** The library of a network client, which is open from the start and cannot be opened again. */
-    public Library(Attachment attachment, Reporter reporter) {
+    public Library(Attachment attachment, Introduction client, Reporter reporter) {
         this.applications = who -> {
             throw Fault.ACTION_PROHIBITED.because("a network client begins with C_Attach on a new connection");
         };
         this.reporter = reporter;
         this.running = attachment;
+        this.takesNotices = client.takesNotices();
+    }
+
+    /** Sets the way by which a line reaches the program's user during a call. */
+    public void sendNoticesTo(Consumer<String> receiver) {
+        notices = receiver;
+    }
+
+    void notice(String line) {
+        if (takesNotices) {
+            notices.accept(line);
+        }
     }
 
     /**
@@ -79,6 +95,7 @@ public final class Library {
             throw Fault.CRYPTOKI_ALREADY_INITIALIZED.because("C_Initialize has already been called");
         }
         running = applications.attach(who);
+        takesNotices = who.takesNotices();
     }
 
     /** C_Finalize. */

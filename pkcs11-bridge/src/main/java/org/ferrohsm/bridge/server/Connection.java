@@ -163,6 +163,7 @@ final class Connection implements Runnable, RemoteConnection.Carrier {
         stream.timeout(idleSeconds == 0 ? TICK_SECONDS : Math.min(TICK_SECONDS, idleSeconds));
         Frames frames = new Frames(stream, around.nanoTime(), PATIENCE_SECONDS, user.quota());
         Library library = new Library(around.applications().of(peer, privilege, user.quota(), stream::hasEnded));
+        library.sendNoticesTo(frames::notice);
         try {
             Protocol protocol = frames.greet();
             Bridge bridge = new Bridge(library, around.handlers(), protocol, around.debug());

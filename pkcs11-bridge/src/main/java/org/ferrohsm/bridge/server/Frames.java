@@ -11,10 +11,13 @@ import org.ferrohsm.bridge.platform.ClientStream;
 import org.ferrohsm.bridge.platform.Descriptor;
 import org.ferrohsm.bridge.platform.Mailbox;
 import org.ferrohsm.bridge.platform.UnixStream;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.quota.MemoryCharge;
 import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.wire.Backoff;
+import org.ferrohsm.wire.Call;
 import org.ferrohsm.wire.Protocol;
+import org.ferrohsm.wire.WireWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +30,7 @@ final class Frames {
 
     private static final int HEADER = 12;
     private static final int MOST_OPTIONS = 4096;
+    private static final int LONGEST_NOTICE = 1000;
     private static final int FIRST_CAPACITY = 16 << 10;
     private static final int KEPT_CAPACITY = 256 << 10;
 
@@ -216,6 +220,34 @@ final class Frames {
             flush(passed);
         }
         wipe();
+    }
+
+    /**
+     * Sends a notice during a call, and reads its confirmation. Both have a buffer of their own, because the call still uses this one.
+     *
+     * @throws org.ferrohsm.core.fault.HsmException SESSION_CLOSED without a confirmation. The call must end then, because a relay
+     *     that is stopping tells the client that it has not run
+     */
+    void notice(String line) {
+        Frames own = new Frames(stream, nanoTime, Connection.PATIENCE_SECONDS, quota);
+        own.code = code;
+        own.mailbox = mailbox;
+        try {
+            WireWriter out = WireWriter.answer(own.message, Call.C_Notice);
+            out.text(line.substring(0, Math.min(line.length(), LONGEST_NOTICE)));
+            own.answer(out.end(), null);
+            if (!own.next(Connection.PATIENCE_SECONDS)
+                    || own.length < Integer.BYTES
+                    || own.message.getInt(0) != Call.C_Notice.id()) {
+                throw new IOException("no confirmation came");
+            }
+            code = own.code;
+        } catch (IOException e) {
+            stream.abort();
+            throw Fault.SESSION_CLOSED.because("the program has not confirmed a notice", e);
+        } finally {
+            own.close();
+        }
     }
 
     /** Sends an answer with options, for a network client, and wipes it. */

@@ -114,8 +114,9 @@ final class RemoteConnection {
                 return;
             }
             Reporter reporter = new Reporter();
-            Library library = new Library(hold, reporter);
+            Library library = new Library(hold, request.who(), reporter);
             Frames frames = frames(user.quota());
+            library.sendNoticesTo(frames::notice);
             RemoteCall.bind(reporter);
             try {
                 welcome(first, client, hold.hasResumed());
