@@ -59,10 +59,14 @@ static bool make_plan(struct plan *plan, const struct settings *settings, const 
     return true;
 }
 
-/* Forks without SIGCHLD or atfork handlers. The host's wait() does not see the child. */
+/*
+ * Forks without atfork handlers. The child sends no SIGCHLD, so the host's wait() does not see it. QEMU's user mode refuses such a
+ * child, and gets an ordinary one.
+ */
 static pid_t clone_quietly(void)
 {
-    return (pid_t) syscall(SYS_clone, 0L, NULL, NULL, NULL, NULL);
+    pid_t child = (pid_t) syscall(SYS_clone, 0L, NULL, NULL, NULL, NULL);
+    return child < 0 && errno == EINVAL ? (pid_t) syscall(SYS_clone, (long) SIGCHLD, NULL, NULL, NULL, NULL) : child;
 }
 
 static void close_from(int first)
