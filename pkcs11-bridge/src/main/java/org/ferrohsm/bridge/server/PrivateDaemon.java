@@ -115,7 +115,8 @@ final class PrivateDaemon {
                         store.reviewPins();
                         // Most programs come and go between two polls.
                         boolean called = server.pollCalled();
-                        boolean needed = store.isNeeded() || server.hasGuests();
+                        // SoftHSM2's programs may drop their privileges, and then cannot start the daemon again.
+                        boolean needed = store.isNeeded(dropInStore != null && isCurrent()) || server.hasGuests();
                         served |= called;
                         if (called || needed) {
                             since = uptime();

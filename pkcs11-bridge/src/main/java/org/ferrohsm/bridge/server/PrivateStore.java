@@ -99,9 +99,14 @@ final class PrivateStore implements ApplicationListener {
         }
     }
 
-    /** A command has no session while it asks for a PIN, and could not start the daemon again. */
-    synchronized boolean isNeeded() {
-        return commands > 0 || (users > 0 && host.runtime().hasSessions());
+    /**
+     * Whether the daemon must stay. It stays for a command, which has no session while it asks for a PIN, and could not start the
+     * daemon again.
+     *
+     * @param forIdlePrograms whether it also stays for a program that has no session
+     */
+    synchronized boolean isNeeded(boolean forIdlePrograms) {
+        return commands > 0 || (users > 0 && (forIdlePrograms || host.runtime().hasSessions()));
     }
 
     /** Wipes the remembered PINs that are too old and, if the store is open, those that are no longer valid. */

@@ -94,11 +94,19 @@ class PrivateStoreTest {
     @Test
     void a_command_keeps_the_daemon_even_without_a_session() {
         store.begins(PROGRAM);
-        assertFalse(store.isNeeded());
+        assertFalse(store.isNeeded(false));
         store.begins(COMMAND);
-        assertTrue(store.isNeeded());
+        assertTrue(store.isNeeded(false));
         store.ended(COMMAND);
-        assertFalse(store.isNeeded());
+        assertFalse(store.isNeeded(false));
+    }
+
+    @Test
+    void a_program_without_a_session_can_keep_the_daemon_until_it_ends() {
+        store.begins(PROGRAM);
+        assertTrue(store.isNeeded(true));
+        store.ended(PROGRAM);
+        assertFalse(store.isNeeded(true));
     }
 
     @Test
