@@ -134,7 +134,7 @@
     <Session value="${Session}"/>
     <Template>
       <Attribute type="CLASS" value="PROFILE"/>
-      <Attribute type="PROFILE_ID" value="PUBLIC_CERTIFICATES_TOKEN"/>
+      <Attribute type="PROFILE_ID" value="BASELINE_PROVIDER"/>
     </Template>
   </C_FindObjectsInit>
   <C_FindObjectsInit rv="OK"/>
@@ -161,7 +161,7 @@
   </C_GetAttributeValue>
   <C_GetAttributeValue rv="OK">
     <Template>
-      <Attribute type="PROFILE_ID" value="PUBLIC_CERTIFICATES_TOKEN"/>
+      <Attribute type="PROFILE_ID" value="BASELINE_PROVIDER"/>
       <Attribute type="TOKEN" value="TRUE"/>
     </Template>
   </C_GetAttributeValue>

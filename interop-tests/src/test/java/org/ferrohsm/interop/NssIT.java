@@ -61,6 +61,22 @@ class NssIT {
     }
 
     @Test
+    void without_the_flag_friendly_a_private_certificate_is_listed() {
+        home.newRsaCertificate("key.pem", "own.pem");
+        home.openssl("x509", "-in", "own.pem", "-outform", "DER", "-out", "own.der")
+                .succeeded();
+        String write = "--token-label nss --login --pin " + Home.PIN
+                + " --write-object own.der --type cert --private --label hidden";
+        home.pkcs11Tool(write.split(" ", -1)).succeeded();
+        home.run("modutil", "-force", "-dbdir", DATABASE, "-delete", "FerroHSM").succeeded();
+        String library = home.product().library().toString();
+        home.run("modutil", "-force", "-dbdir", DATABASE, "-add", "FerroHSM", "-libfile", library)
+                .succeeded();
+
+        onToken("-L").succeeded().says("nss:hidden");
+    }
+
+    @Test
     void key_pairs_are_generated_listed_and_deleted() {
         onToken("-G", "-k", "rsa", "-g", "2048", "-z", "noise").succeeded();
         onToken("-G", "-k", "ec", "-q", "nistp384", "-z", "noise").succeeded();

@@ -67,7 +67,7 @@ class BuiltInObjectsTest {
         assertEquals(0, fixture.hsm.objects().search(session, Template.EMPTY).length);
         Template profiles =
                 Template.builder().put(Cka.CKA_CLASS, Cko.CKO_PROFILE).build();
-        assertEquals(5, fixture.hsm.objects().search(session, profiles).length);
+        assertEquals(4, fixture.hsm.objects().search(session, profiles).length);
         Template type =
                 Template.builder().put(Cka.CKA_MECHANISM_TYPE, Ckm.CKM_AES_GCM).build();
         assertEquals(0, fixture.hsm.objects().search(session, type).length);

@@ -26,12 +26,12 @@ public final class BuiltIns {
 
     public static final UUID VALIDATION = new UUID(0x466572726f56616cL, 0);
 
+    /**
+     * The profiles that every token keeps to. Public Certificates Token is not among them, because a certificate can be private, and
+     * NSS would not log in to find it.
+     */
     private static final List<Long> PROFILES = List.of(
-            Ckp.CKP_BASELINE_PROVIDER,
-            Ckp.CKP_EXTENDED_PROVIDER,
-            Ckp.CKP_AUTHENTICATION_TOKEN,
-            Ckp.CKP_PUBLIC_CERTIFICATES_TOKEN,
-            Ckp.CKP_HKDF_TLS_TOKEN);
+            Ckp.CKP_BASELINE_PROVIDER, Ckp.CKP_EXTENDED_PROVIDER, Ckp.CKP_AUTHENTICATION_TOKEN, Ckp.CKP_HKDF_TLS_TOKEN);
 
     private final List<HsmObject> objects =
             PROFILES.stream().map(BuiltIns::profile).toList();
