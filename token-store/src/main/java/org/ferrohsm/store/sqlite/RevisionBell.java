@@ -11,6 +11,7 @@ import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileChannel.MapMode;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -79,7 +80,7 @@ final class RevisionBell {
         bytes.putLong(MAGIC).putLong(id).putLong(2 * revision);
         Path fresh = StoreFiles.createAside(file);
         try {
-            Durable.write(FileChannel.open(fresh, StandardOpenOption.WRITE), bytes.array());
+            Durable.write(FileChannel.open(fresh, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS), bytes.array());
             PrivateFiles.copyAccess(database, fresh);
             Durable.moveOverMapped(fresh, file);
         } finally {

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.store.sqlite;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -12,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import org.ferrohsm.platform.Durable;
 import org.ferrohsm.platform.Interrupts;
 import org.ferrohsm.platform.PrivateFiles;
@@ -41,14 +44,17 @@ final class SharedMemory {
         if (found != size) {
             create(database, file, size, found >= 0);
         }
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+        try (FileChannel channel =
+                FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE, NOFOLLOW_LINKS)) {
             return channel.map(MapMode.READ_WRITE, 0, size).order(ByteOrder.nativeOrder());
         }
     }
 
+    /** Returns a link's own size, so that the link is replaced and its target is never written. */
     private static long sizeOf(Path file) throws IOException {
         try {
-            return Files.size(file);
+            return Files.readAttributes(file, BasicFileAttributes.class, NOFOLLOW_LINKS)
+                    .size();
         } catch (NoSuchFileException e) {
             return -1;
         }
@@ -58,7 +64,7 @@ final class SharedMemory {
     private static void create(Path database, Path file, int size, boolean replace) throws IOException {
         Path fresh = StoreFiles.createAside(file);
         try {
-            try (FileChannel channel = FileChannel.open(fresh, StandardOpenOption.WRITE)) {
+            try (FileChannel channel = FileChannel.open(fresh, StandardOpenOption.WRITE, NOFOLLOW_LINKS)) {
                 ByteBuffer zeros = ByteBuffer.allocate(BLOCK);
                 for (long written = 0; written < size; written = channel.position()) {
                     channel.write(zeros.clear().limit((int) Math.min(BLOCK, size - written)));

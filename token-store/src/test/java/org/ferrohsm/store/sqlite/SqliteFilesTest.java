@@ -62,6 +62,17 @@ class SqliteFilesTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "makes a symbolic link")
+    void shared_memory_does_not_write_to_the_target_of_a_link() throws IOException {
+        Path target = Files.write(folder.resolve("target"), new byte[100_000]);
+        Files.createSymbolicLink(folder.resolve("store.db-memory"), target);
+        try (SqliteStore store = SqliteStore.open(folder.resolve("store.db"))) {
+            store.shared("memory", 100_000).put(0, (byte) 7);
+        }
+        assertEquals(0, Files.readAllBytes(target)[0]);
+    }
+
+    @Test
     void shared_memory_is_one_for_all_and_outlives_them() throws IOException {
         Path file = folder.resolve("store.db");
         try (SqliteStore one = SqliteStore.open(file);
