@@ -224,7 +224,8 @@ static enum begun begin(bool waited)
             return begun;
         }
     }
-    debug("cannot create the daemon's socket: this user needs write access to /run/user/UID, /dev/shm, /tmp or the store's folder");
+    debug("cannot create the daemon's socket: this user needs write access to /run/user/UID, /dev/shm, /tmp or the store's folder. "
+          "Root uses the store's folder only if no other user can change it or a folder above it");
     return FAILED;
 }
 

@@ -9,6 +9,22 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+/* Whether nobody but root can rename a file of root's at this path, or any folder above it. */
+static bool only_root_can_move(const char *file)
+{
+    char path[PATH_MAX];
+    struct stat folder;
+    snprintf(path, sizeof path, "%s", file);
+    for (char *end; (end = strrchr(path, '/')) != NULL;) {
+        *end = '\0';
+        if (lstat(end == path ? "/" : path, &folder) != 0 || !S_ISDIR(folder.st_mode) || folder.st_uid != 0
+            || ((folder.st_mode & (S_IWGRP | S_IWOTH)) != 0 && (folder.st_mode & S_ISVTX) == 0)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 bool socket_folder(char path[PATH_MAX], int number, uid_t user, const char *store)
 {
     static const char *const shared[] = {"/run/user/%u/ferrohsm-private", "/dev/shm/ferrohsm-%u", "/tmp/ferrohsm-%u"};
@@ -16,7 +32,9 @@ bool socket_folder(char path[PATH_MAX], int number, uid_t user, const char *stor
         return snprintf(path, PATH_MAX, shared[number], (unsigned) user) < PATH_MAX;
     }
     const char *name = store == NULL ? NULL : strrchr(store, '/');
-    return name != NULL && snprintf(path, PATH_MAX, "%.*s/.ferrohsm", (int) (name - store), store) < PATH_MAX;
+    /* The daemon writes its files by path, so whoever can replace their folder could have root write to any file. */
+    return name != NULL && (user != 0 || only_root_can_move(store))
+        && snprintf(path, PATH_MAX, "%.*s/.ferrohsm", (int) (name - store), store) < PATH_MAX;
 }
 
 int socket_folder_open(const char *path, uid_t user)

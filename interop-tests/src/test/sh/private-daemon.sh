@@ -108,6 +108,19 @@ it_avoids_a_folder_of_another_user_and_leaves_volumes_free() {
     [ -z "$(ls /dev/shm/ferrohsm-0)" ]
 }
 
+root_keeps_no_daemon_in_a_folder_that_others_can_change() {
+    install -d -o 65534 -m 700 "$sockets" taken
+    [ -d /tmp/ferrohsm-0 ] || mkdir -m 700 /tmp/ferrohsm-0
+    mount --bind taken /tmp/ferrohsm-0
+    sockets=$HOME/.ferrohsm
+    chmod g+w "$HOME"
+    list
+    [ ! -e "$sockets" ]
+    chmod g-w "$HOME"
+    list
+    running 1
+}
+
 as_user() {
     pkcs11-tool --module "$module" --login --pin "$PIN" "$@"
 }

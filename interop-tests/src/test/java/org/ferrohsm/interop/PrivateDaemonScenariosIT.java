@@ -27,6 +27,7 @@ class PrivateDaemonScenariosIT {
                 "services_and_restricted_programs_get_their_own_daemon",
                 "short_programs_keep_it_running_and_time_in_suspend_counts",
                 "it_avoids_a_folder_of_another_user_and_leaves_volumes_free",
+                "root_keeps_no_daemon_in_a_folder_that_others_can_change",
                 "a_replaced_product_and_a_restored_store_get_a_new_daemon",
                 "twenty_programs_try_a_broken_java_once",
                 "the_socket_unit_of_a_user_replaces_it",
