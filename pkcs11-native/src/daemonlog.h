@@ -14,7 +14,7 @@
 
 /* How long to wait after a failed start before trying again. */
 #define FAILURE_SECONDS 30
-#define REASON_MAX 600
+#define REASON_MAX 4096
 
 /* Creates and locks a log, for the daemon to inherit. Returns -1 and sets errno on failure. */
 int daemon_log_make(int folder, const char *name);
