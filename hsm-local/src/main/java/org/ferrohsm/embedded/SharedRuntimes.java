@@ -82,7 +82,7 @@ final class SharedRuntimes {
     private static Map<ConfigKey, String> values(HsmConfig config) {
         Map<ConfigKey, String> values = new EnumMap<>(ConfigKey.class);
         for (ConfigKey key : ConfigKey.values()) {
-            values.put(key, config.value(key));
+            values.put(key, config.values().refuses(key) ? "" : config.value(key));
         }
         return values;
     }

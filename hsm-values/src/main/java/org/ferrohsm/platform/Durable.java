@@ -5,7 +5,10 @@ package org.ferrohsm.platform;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -102,6 +105,29 @@ public final class Durable {
     public static Object identity(Path file) throws IOException {
         return Objects.requireNonNullElse(
                 Files.readAttributes(file, BasicFileAttributes.class).fileKey(), file);
+    }
+
+    /** Whether a file has a hard link in another folder; always false on Windows. {@link #publish} briefly makes one in its own. */
+    public static boolean hasNameElsewhere(Path file) throws IOException {
+        if (Host.isWindows() || links(file) == 1) {
+            return false;
+        }
+        Object identity = identity(file);
+        int names = 0;
+        try (DirectoryStream<Path> all = Files.newDirectoryStream(folderOf(file))) {
+            for (Path other : all) {
+                try {
+                    names += !Files.isSymbolicLink(other) && identity.equals(identity(other)) ? 1 : 0;
+                } catch (NoSuchFileException e) {
+                    // A name that has gone is not among the links that are counted next.
+                }
+            }
+        }
+        return links(file) > names;
+    }
+
+    private static int links(Path file) throws IOException {
+        return (Integer) Files.getAttribute(file, "unix:nlink", LinkOption.NOFOLLOW_LINKS);
     }
 
     /** Changes when the file is written or replaced. */

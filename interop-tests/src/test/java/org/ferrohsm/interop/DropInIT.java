@@ -100,6 +100,26 @@ class DropInIT {
                 List.copyOf(contents(suites.resolve("first/tokens")).keySet()));
     }
 
+    @Test
+    void the_drop_in_follows_no_link_in_a_token_folder_and_says_why() throws IOException {
+        Path elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
+        // The refusal names this folder four times, and must reach the program although it is long.
+        Path tokens = Files.createDirectory(suites.resolve("tokens".repeat(20)));
+        Files.createSymbolicLink(tokens.resolve("ferrohsm-softhsm2"), elsewhere);
+        Path conf = Files.writeString(folder.resolve("softhsm2.conf"), "directories.tokendir = " + tokens + "\n");
+        new Home(folder)
+                .with("SOFTHSM2_CONF", conf.toString())
+                .with("FERROHSM_DEBUG", "1")
+                .run(
+                        "sh",
+                        "-c",
+                        "$0 --init-token --free --label a --so-pin 5678 --pin 1234",
+                        DROP_IN + "/softhsm2-util")
+                .failed()
+                .says("the drop-in's store cannot use the link");
+        assertEquals(List.of(elsewhere), List.copyOf(contents(elsewhere).keySet()));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"embedded", "auto", "daemon"})
     void the_library_erases_no_token_and_counts_no_pin_while_softhsm2_conf_is_set(String mode) {

@@ -150,6 +150,9 @@ public final class Doctor extends Verb {
 
     /** The daemon cannot read the service's folder. */
     private static void examineService(HsmConfig config, Hsm hsm, List<Finding> findings) {
+        if (config.isDropIn()) {
+            return;
+        }
         if (findings.stream().noneMatch(each -> is(each, FindingKind.SERVICE_CERTIFICATE))) {
             findings.addAll(ServiceFolderFindings.of(
                     Path.of(config.value(ConfigKey.SERVE_FOLDER)),

@@ -47,6 +47,9 @@ public final class ServiceAccount {
 
     /** Why clients would be refused here; empty if they would not, or if this account cannot tell. */
     public static Optional<String> problem(HsmConfig config, Hsm hsm, Session session) {
+        if (config.isDropIn()) {
+            return Optional.empty();
+        }
         ServiceAccounts accounts = new ServiceAccounts(Machine.clock().millis());
         try {
             hsm.admin()

@@ -51,21 +51,24 @@ public final class ServiceFolder {
 
     private static final Pattern SECRET = Pattern.compile("fhsc_[0-9]+_[a-z0-9._-]+_[0-9a-f]{64}");
 
-    private final Path folder;
-    private final Path serviceFolder;
+    private final HsmConfig config;
 
     public ServiceFolder(HsmConfig config) {
-        folder = ServiceFolders.clients(config::value).toAbsolutePath();
-        serviceFolder = Path.of(config.value(ConfigKey.SERVE_FOLDER));
+        this.config = config;
+    }
+
+    /** Looked up late, because the drop-in's store has no such folder and takes changes that need none. */
+    private Path folder() {
+        return ServiceFolders.clients(config::value).toAbsolutePath();
     }
 
     /** The service does not run as root, so root takes the owner of its folder for it. */
     public String defaultAccount() {
-        if (!Accounts.isRoot()) {
+        if (!Accounts.isRoot() || config.isDropIn()) {
             return Machine.account();
         }
         try {
-            Path existing = Files.exists(folder) ? folder : serviceFolder;
+            Path existing = Files.exists(folder()) ? folder() : Path.of(config.value(ConfigKey.SERVE_FOLDER));
             return Files.exists(existing) ? Accounts.owning(existing) : Machine.account();
         } catch (IOException e) {
             throw failure(e);
@@ -75,8 +78,8 @@ public final class ServiceFolder {
     /** Checked first, so that nothing changes unless its files can be written. */
     public void requireWritable(String account) {
         try {
-            create(folder, account);
-            Files.delete(PrivateFiles.createTempFile(folder, PART));
+            create(folder(), account);
+            Files.delete(PrivateFiles.createTempFile(folder(), PART));
         } catch (IOException e) {
             throw failure(e);
         }
@@ -104,6 +107,9 @@ public final class ServiceFolder {
      * written newer files in between.
      */
     public List<String> update(long slot, Supplier<List<ServiceFile>> source) {
+        if (config.isDropIn() && source.get().isEmpty()) {
+            return List.of();
+        }
         List<String> done = new ArrayList<>();
         try {
             List<ServiceFile> written = null;
@@ -129,7 +135,7 @@ public final class ServiceFolder {
             } else if (file.text().isEmpty()) {
                 done.add("Did not check " + path + ": only root, the daemon's user and " + file.account() + " can.");
             } else if (!file.text().equals(read(path))) {
-                create(folder, file.account());
+                create(folder(), file.account());
                 if (file.name().endsWith(JwtCredentialFile.SUFFIX)
                         && !read(path).isEmpty()
                         && !isOwn(slot, path)) {
@@ -140,10 +146,10 @@ public final class ServiceFolder {
                 done.add(write(path, file));
             }
         }
-        if (!Files.isDirectory(folder) || !Files.isReadable(folder)) {
+        if (!Files.isDirectory(folder()) || !Files.isReadable(folder())) {
             return;
         }
-        try (Stream<Path> all = Files.list(folder)) {
+        try (Stream<Path> all = Files.list(folder())) {
             for (Path path : all.filter(each -> !wanted.contains(each)).sorted().toList()) {
                 if ((isOwn(slot, path) || isAbandoned(path)) && Files.deleteIfExists(path)) {
                     done.add("Removed " + path + ".");
@@ -155,7 +161,7 @@ public final class ServiceFolder {
     /** Writes one file, and says so. */
     public String put(ServiceFile file) {
         try {
-            return write(folder.resolve(file.name()), file);
+            return write(folder().resolve(file.name()), file);
         } catch (IOException e) {
             throw failure(e);
         }
@@ -163,9 +169,9 @@ public final class ServiceFolder {
 
     /** Writes the file of a new secret. Another credential's file with its name stays. */
     public String add(ServiceFile file) {
-        Path path = folder.resolve(file.name());
+        Path path = folder().resolve(file.name());
         for (int number = 2; !file.name().endsWith(KmipFile.EXTENSION) && Files.exists(path); number++) {
-            path = folder.resolve(file.name().replaceFirst("\\.[a-z]+$", "-" + number + "$0"));
+            path = folder().resolve(file.name().replaceFirst("\\.[a-z]+$", "-" + number + "$0"));
         }
         return put(new ServiceFile(String.valueOf(path.getFileName()), file.account(), file.text()));
     }
@@ -173,7 +179,7 @@ public final class ServiceFolder {
     /** The folder's files by the ids of their credentials, as they would be written for an account. */
     public Map<String, ServiceFile> credentials(String account) {
         Map<String, ServiceFile> files = new TreeMap<>();
-        try (Stream<Path> all = Files.list(folder)) {
+        try (Stream<Path> all = Files.list(folder())) {
             for (Path path : all.filter(Files::isRegularFile).toList()) {
                 String name = String.valueOf(path.getFileName());
                 if (!Files.isReadable(path)) {
@@ -198,12 +204,12 @@ public final class ServiceFolder {
 
     /** Two tokens can have clients of the same name. */
     private Path pathOf(long slot, String name) throws IOException {
-        Path plain = folder.resolve(name);
+        Path plain = folder().resolve(name);
         if (!name.endsWith(JwtCredentialFile.SUFFIX)) {
             return plain;
         }
         Path numbered =
-                folder.resolve(name.substring(0, name.lastIndexOf('.')) + "@" + slot + JwtCredentialFile.SUFFIX);
+                folder().resolve(name.substring(0, name.lastIndexOf('.')) + "@" + slot + JwtCredentialFile.SUFFIX);
         return Files.exists(numbered)
                         || slotOf(read(plain))
                                 .filter(other -> !other.equals(Long.toString(slot)))
@@ -246,7 +252,7 @@ public final class ServiceFolder {
 
     /** The service sees the old file or the new one, never a part. */
     private String write(Path path, ServiceFile file) throws IOException {
-        Path part = folder.resolve(PART + UUID.randomUUID());
+        Path part = folder().resolve(PART + UUID.randomUUID());
         try {
             Durable.write(PrivateFiles.create(part), file.text().getBytes(StandardCharsets.UTF_8));
             boolean isReadable = giveTo(part, file.account());
@@ -263,8 +269,8 @@ public final class ServiceFolder {
                 ? "permission denied"
                 : e instanceof FileAlreadyExistsException ? e.getMessage() + " is not a folder" : e.getMessage();
         return new CliException(
-                DurableFiles.isDiskFull(folder.resolve("file")) ? ExitCode.STORE_FULL : ExitCode.USAGE,
-                "cannot write the service's files to " + folder + " (" + why
+                DurableFiles.isDiskFull(folder().resolve("file")) ? ExitCode.STORE_FULL : ExitCode.USAGE,
+                "cannot write the service's files to " + folder() + " (" + why
                         + "): fix that or set serve.clients.folder, and run the command again");
     }
 }

@@ -40,6 +40,11 @@ public final class DropInFindings {
                 CHECK,
                 "this is the drop-in's store: its PINs never lock, and its tokens protect no key from its PIN",
                 "use it only for tests"));
+        store.unread()
+                .forEach(path -> findings.add(Findings.warning(
+                        CHECK,
+                        "the drop-in does not read " + path + ", because other users can write to a token folder",
+                        "remove it if nothing needs it, or " + store.ordinaryUse())));
         try (Stream<Path> folders = Files.list(store.tokenFolder())) {
             folders.filter(folder -> !folder.equals(store.folder()) && isToken(folder))
                     .sorted()

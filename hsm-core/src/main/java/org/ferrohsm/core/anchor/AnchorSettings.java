@@ -22,7 +22,7 @@ import org.ferrohsm.crypto.engine.Engines;
  *
  * @param receipts the folder for what anchors give in return
  * @param gitRemote where git pushes to; empty for nowhere
- * @param s3KeyFile holds {@code access-key-id = ...} and {@code secret-access-key = ...}
+ * @param s3KeyFile holds {@code access-key-id = ...} and {@code secret-access-key = ...}; looked up late, since the drop-in's store has none
  * @param s3Identity reads that file if it names an identity instead
  * @param s3Region the region that requests are signed for
  * @param s3Days for how long objects stay locked
@@ -32,7 +32,7 @@ import org.ferrohsm.crypto.engine.Engines;
 public record AnchorSettings(
         Path receipts,
         String gitRemote,
-        Path s3KeyFile,
+        Supplier<Path> s3KeyFile,
         Function<Path, Supplier<AccessKey>> s3Identity,
         String s3Region,
         int s3Days,
@@ -41,7 +41,7 @@ public record AnchorSettings(
         Clock clock) {
     /** Reads the file of the key for S3. */
     public Supplier<AccessKey> s3Keys() {
-        Path file = s3KeyFile;
+        Path file = s3KeyFile.get();
         try {
             return parseS3Key(SmallText.read(file), file)
                     .<Supplier<AccessKey>>map(key -> () -> key)

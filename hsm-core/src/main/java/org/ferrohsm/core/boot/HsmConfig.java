@@ -309,7 +309,7 @@ public final class HsmConfig {
         return new AnchorSettings(
                 evidenceFolder(),
                 value(ConfigKey.AUDIT_ANCHOR_GIT_REMOTE),
-                path(ConfigKey.AUDIT_ANCHOR_S3_KEY_FILE),
+                () -> path(ConfigKey.AUDIT_ANCHOR_S3_KEY_FILE),
                 file -> new AwsIdentity(file, value(ConfigKey.AUDIT_ANCHOR_S3_REGION), seals()),
                 value(ConfigKey.AUDIT_ANCHOR_S3_REGION),
                 values.number(ConfigKey.AUDIT_ANCHOR_S3_DAYS),

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.log.UsageLeases;
 import org.ferrohsm.core.access.ClientReview;
@@ -27,6 +28,7 @@ import org.ferrohsm.core.governance.approval.VoteCounter;
 import org.ferrohsm.core.governance.ledger.Coverage;
 import org.ferrohsm.core.governance.ledger.GovernanceTime;
 import org.ferrohsm.core.governance.ledger.Ledger;
+import org.ferrohsm.core.governance.module.Sandbox;
 import org.ferrohsm.core.keyring.StoredKmipNames;
 import org.ferrohsm.core.lifecycle.Lifecycle;
 import org.ferrohsm.core.maintenance.resume.ResumeParts;
@@ -156,7 +158,11 @@ final class ServiceParts {
         MechanismTable mechanisms = computing.mechanisms();
         ObjectResolver resolver = new ObjectResolver();
         VoteCounter voteCounter = new VoteCounter(engines);
-        governed = new Governance(transactions, directory, ledger, audit, voteCounter, random, clock);
+        Supplier<Sandbox> newSandbox = () -> {
+            config.values().requireOrdinaryStore(Modules.NAME);
+            return new Sandbox();
+        };
+        governed = new Governance(transactions, directory, ledger, audit, voteCounter, newSandbox, random, clock);
 
         modules = governed.modules();
         awaited =

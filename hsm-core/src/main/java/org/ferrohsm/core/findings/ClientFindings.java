@@ -123,6 +123,9 @@ final class ClientFindings {
     }
 
     private static void accounts(Examination examination, List<ClientInfo> clients, long now) {
+        if (examination.runtime().config().isDropIn()) {
+            return;
+        }
         ServiceAccounts accounts = new ServiceAccounts(now);
         clients.forEach(each -> accounts.add(each.client().name(), each.credentials()));
         Path folder = Path.of(examination.runtime().config().value(ConfigKey.SERVE_FOLDER));

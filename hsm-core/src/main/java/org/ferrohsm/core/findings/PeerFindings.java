@@ -13,6 +13,9 @@ final class PeerFindings {
     private PeerFindings() {}
 
     static void cosigners(Examination examination) {
+        if (examination.runtime().config().isDropIn()) {
+            return;
+        }
         examination.runtime().cosigners().front().links().health().stream()
                 .filter(member -> !member.up())
                 .forEach(member -> examination

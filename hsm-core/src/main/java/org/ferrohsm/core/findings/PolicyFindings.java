@@ -7,6 +7,7 @@ import org.ferrohsm.core.admin.FindingOperations.Level;
 import org.ferrohsm.core.admin.ProtectionOperations.KeyVerdict;
 import org.ferrohsm.core.admin.ProtectionOperations.Report;
 import org.ferrohsm.core.governance.ActivePolicy;
+import org.ferrohsm.core.governance.Modules;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
@@ -27,6 +28,9 @@ final class PolicyFindings {
             return;
         }
         PolicyDocument policy = active.get().policy();
+        if (!policy.modules().isEmpty()) {
+            examination.ask(() -> examination.runtime().config().values().requireOrdinaryStore(Modules.NAME));
+        }
         if (policy.protectsNames()) {
             namesakes(examination, token);
         }

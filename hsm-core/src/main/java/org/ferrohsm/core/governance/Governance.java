@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.audit.log.AuditLog;
@@ -26,6 +27,7 @@ import org.ferrohsm.core.governance.approval.VoteCounter;
 import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.core.governance.ledger.Ledger;
 import org.ferrohsm.core.governance.module.Message;
+import org.ferrohsm.core.governance.module.Sandbox;
 import org.ferrohsm.core.governance.people.People;
 import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.token.Slots;
@@ -66,6 +68,7 @@ public final class Governance {
             Ledger ledger,
             AuditLog audit,
             VoteCounter voteCounter,
+            Supplier<Sandbox> newSandbox,
             SecureRandom random,
             Clock clock) {
         this.store = store;
@@ -73,7 +76,7 @@ public final class Governance {
         this.ledger = ledger;
         this.audit = audit;
         this.requestStore = new RequestStore(voteCounter, random);
-        this.modules = new Modules(store, ledger);
+        this.modules = new Modules(store, ledger, newSandbox);
         this.clock = clock;
         this.signedCertificates = new SignedCertificates(this, clock);
     }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.core.governance.ledger.Ledger;
 import org.ferrohsm.core.governance.module.ModuleCode;
@@ -23,13 +24,18 @@ import org.ferrohsm.store.entry.EntryKind;
 /** The modules of each token: their rows in its book, and the sandbox that runs them. */
 public final class Modules implements AutoCloseable {
 
+    /** What a store that runs no modules calls them in its refusal. */
+    public static final String NAME = "a policy's module";
+
     private final Transactions store;
     private final Ledger ledger;
+    private final Supplier<Sandbox> newSandbox;
     private final Map<UUID, Sandbox> sandboxes = new ConcurrentHashMap<>();
 
-    Modules(Transactions store, Ledger ledger) {
+    Modules(Transactions store, Ledger ledger, Supplier<Sandbox> newSandbox) {
         this.store = store;
         this.ledger = ledger;
+        this.newSandbox = newSandbox;
     }
 
     /**
@@ -47,7 +53,7 @@ public final class Modules implements AutoCloseable {
                 store.read(tx -> ledger.read(tx, token).map(Modules::stored).orElse(Set.of()));
         requireAll(policy, stored, given);
         // Not in the token's own process, where decisions would have to wait.
-        try (Sandbox sandbox = new Sandbox()) {
+        try (Sandbox sandbox = newSandbox.get()) {
             given.stream()
                     .filter(module -> !stored.contains(module.sha256()))
                     .forEach(module -> sandbox.check(module, module.described()));
@@ -94,7 +100,7 @@ public final class Modules implements AutoCloseable {
         RunningCall.suspend();
         try {
             return sandboxes
-                    .computeIfAbsent(token, absent -> new Sandbox())
+                    .computeIfAbsent(token, absent -> newSandbox.get())
                     .decide(sha256, () -> code(token, sha256), input);
         } finally {
             RunningCall.checkpoint();

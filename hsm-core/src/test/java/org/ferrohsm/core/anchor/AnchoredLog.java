@@ -105,7 +105,7 @@ final class AnchoredLog implements AutoCloseable {
         return new AnchorSettings(
                 folder.resolve("receipts"),
                 "",
-                folder.resolve("s3.key"),
+                () -> folder.resolve("s3.key"),
                 file -> () -> new AccessKey("ASIAROLE", "temporary", "session"),
                 "us-east-1",
                 30,

@@ -138,6 +138,18 @@ public final class ConfigValues {
         return Optional.ofNullable(dropIn);
     }
 
+    /** Whether {@link #value} fails for this key, because the store is the drop-in's. */
+    public boolean refuses(ConfigKey key) {
+        return dropIn != null && DropInStore.refuses(key);
+    }
+
+    /** Fails if the store is the drop-in's. {@code what} is code or an address in a row of the store, such as "a webhook". */
+    public void requireOrdinaryStore(String what) {
+        if (dropIn != null) {
+            throw dropIn.refusal(what);
+        }
+    }
+
     /** Whether the store ends with this process. */
     public boolean isStoreInMemory() {
         return MEMORY.equals(values.get(ConfigKey.STORE));
@@ -220,8 +232,11 @@ public final class ConfigValues {
                 environment);
     }
 
-    /** The value of a key, with its default and the user's folders filled in. */
+    /** The value of a key, with its default and the user's folders filled in. It fails for a key that the store {@link #refuses}. */
     public String value(ConfigKey key) {
+        if (refuses(key)) {
+            requireOrdinaryStore("anything that needs " + key.key());
+        }
         return folders.expand(values.getOrDefault(key, key.byDefault()));
     }
 

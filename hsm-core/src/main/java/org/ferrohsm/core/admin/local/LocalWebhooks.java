@@ -23,6 +23,7 @@ record LocalWebhooks(LocalAdministration hsm) implements WebhookOperations {
 
     @Override
     public void put(long session, Webhook webhook, byte[] digest) {
+        hsm.runtime().config().values().requireOrdinaryStore("a webhook");
         hsm.services().webhooks().put(hsm.session(session), webhook, digest);
     }
 
