@@ -261,10 +261,6 @@ class RemoteProviderTest {
         assertTrue(store.isKeyEntry("web"));
     }
 
-    private List<String> requests() {
-        return nodes.admin().run("approval list --json").json().findValuesAsText("id");
-    }
-
     private int openRequests() {
         return nodes.second
                 .node
