@@ -292,17 +292,19 @@ public final class ApprovalWait {
         }
     }
 
-    /** Fails if approvers have stopped the request, or it has expired. They would not vote on the rest of its link. */
+    /** Fails if the request has ended without approval. Approvers could not vote on the rest of its link. */
     private static void requireNotStopped(Requests requests, UUID id) {
         String state = requests.state(id).name().toLowerCase(Locale.ROOT);
-        if (isStopped(state)) {
-            throw ended(id, state, RequestWording.reason(requests.find(id).orElseThrow(), requests.people()));
+        Optional<RequestRecord> record = requests.find(id);
+        if (isStopped(state, record.map(RequestRecord::reason).orElse(""))) {
+            throw ended(id, state, RequestWording.reason(record.orElseThrow(), requests.people()));
         }
     }
 
-    /** Whether a request in this state, in lower case, has ended by a vote or by time. */
-    public static boolean isStopped(String state) {
-        return Set.of("denied", "revoked", "expired").contains(state);
+    /** Whether a request in this state, in lower case, has ended without approval. After a new policy, the command asks again. */
+    public static boolean isStopped(String state, String reason) {
+        return Set.of("denied", "revoked", "expired").contains(state)
+                || (state.equals("superseded") && !ClosingReason.isNewPolicy(reason));
     }
 
     private void announce(Request request) {

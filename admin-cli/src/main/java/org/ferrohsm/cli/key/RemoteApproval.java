@@ -100,13 +100,13 @@ final class RemoteApproval {
         }
     }
 
-    /** Why the request can no longer be used, if approvers have stopped it or it has expired. */
+    /** Why the request can no longer be used, if it has ended without approval. */
     Optional<CliException> refusal() {
         JsonNode request = send(Call.get("/api/v1/requests/" + id)).require().json();
         String state = request.path("state").asText();
-        return ApprovalWait.isStopped(state)
-                ? Optional.of(
-                        ApprovalWait.ended(id, state, request.path("reason").asText()))
+        String reason = request.path("reason").asText();
+        return ApprovalWait.isStopped(state, reason)
+                ? Optional.of(ApprovalWait.ended(id, state, reason))
                 : Optional.empty();
     }
 

@@ -301,6 +301,20 @@ class SittingTest extends SignedFilesFixture {
         assertEquals(how.contains("--server"), stopped.text().contains("Withdrew request " + ids[0]));
     }
 
+    @ParameterizedTest
+    @MethodSource("jobs")
+    void a_job_ends_when_the_key_of_a_later_request_is_suspended(String how) throws IOException {
+        Answer stopped = node.watch(
+                remark -> listsIn(remark)
+                        .forEach(list -> node.asUser("key suspend each-set").succeeded()),
+                "key sign each --also each-set --format openpgp-clear --files {} --wait=30s " + how,
+                file("Release", UUID.randomUUID().toString()));
+        approved(() -> node.asUser("key resume each-set")).succeeded();
+
+        String later = listsIn(stopped.text()).get(0).split(",", -1)[1];
+        assertSays(8, stopped, "request " + later + " was closed", "suspended");
+    }
+
     private static List<String> listsIn(String text) {
         return LIST.matcher(text).results().map(MatchResult::group).toList();
     }
