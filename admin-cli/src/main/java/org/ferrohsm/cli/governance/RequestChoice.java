@@ -43,6 +43,9 @@ final class RequestChoice {
 
     /** The ids in a list of them, or at the end of a link. */
     static List<String> split(String list) {
+        if (list.isEmpty()) {
+            throw new CliException(ExitCode.USAGE, "the request's id is empty: take it from `ferrohsm approval list`");
+        }
         List<String> ids = List.of(list.split(",", -1));
         if (ids.size() > RequestLink.MOST) {
             throw new CliException(

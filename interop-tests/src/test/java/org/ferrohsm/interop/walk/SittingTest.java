@@ -315,6 +315,14 @@ class SittingTest extends SignedFilesFixture {
         assertSays(8, stopped, "request " + later + " was closed", "suspended");
     }
 
+    @Test
+    void an_empty_id_selects_no_request() throws IOException {
+        String id = ask("each", "a");
+
+        assertSays(2, as("ann", "approve {}", ""), "the request's id is empty");
+        assertEquals(List.of(), votes(id, "comment"));
+    }
+
     private static List<String> listsIn(String text) {
         return LIST.matcher(text).results().map(MatchResult::group).toList();
     }
