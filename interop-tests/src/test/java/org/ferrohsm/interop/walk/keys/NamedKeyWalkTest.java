@@ -35,7 +35,7 @@ class NamedKeyWalkTest {
     private static final Pattern HARMLESS = Pattern.compile(
             String.join(
                     "|",
-                    "key (list|show|export|wrap|sign|gpg|verify|encrypt|decrypt|unreserve)",
+                    "key (list|show|export|wrap|sign|sign-all|timestamp|gpg|verify|encrypt|decrypt|unreserve)",
                     "cert (request|sign|issued|revoke|crl|export|list|show)",
                     "job (list|pause|resume|cancel)",
                     "(GET|LIST) .*",
