@@ -11,6 +11,10 @@ const BETWEEN_REPORTS_MS = 30_000;
 const MOST_IN_LINK = 20;
 // GitHub kills a step ten seconds after it has asked it to stop.
 export const TO_STOP_MS = 4000;
+const ENDS = new Map([
+  ["denied", "is denied"], ["revoked", "is revoked"], ["expired", "has expired"],
+  ["superseded", "was withdrawn, or closed by a change of its key or the policy"],
+]);
 
 function mayPass(error: unknown): boolean {
   return error instanceof DeadlineExceeded || (error instanceof FerroHsmError && (error.retry || error.cause instanceof IssuerFailed));
@@ -99,10 +103,11 @@ async function wait<T>(pending: ApprovalRequired<T>, later: ApprovalRequired[], 
   throw new Error("the job's time is nearly up, and the request has not been approved: give the job a longer timeout");
 }
 
-/** Fails if approvers have stopped the request, or it has expired. They would not vote on the rest of its link. */
+/** Fails if a later request has ended without approval. A link is approved whole or not at all, so the job would wait in vain. */
 async function requireNotStopped(pending: ApprovalRequired, signal: AbortSignal): Promise<void> {
   const state = await pending.status({ signal }).then(({ state }) => state, () => "unknown");
-  if (["denied", "revoked", "expired"].includes(state)) throw new Error(`the request ${pending.request} is ${state}, so nothing is signed`);
+  const end = ENDS.get(state);
+  if (end) throw new Error(`the request ${pending.request} ${end}, so nothing is signed`);
 }
 
 async function progress(pending: ApprovalRequired, signal: AbortSignal): Promise<string> {

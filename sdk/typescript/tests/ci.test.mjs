@@ -147,6 +147,13 @@ test("a step with several keys ends when its second request is denied, and withd
   assert.ok(log.includes(`${outputs.request[1]} is denied`) && log.includes(`Withdrew the request ${outputs.request[0]}`), log);
 });
 
+test("a step with several keys ends when its second key is suspended", async (t) => {
+  const inputs = await stepWithTwoKeys();
+  const { code, log, files, outputs } = await act(t, folderWith(t, { Release: TEXT }), inputs, () => hsm.suspend(inputs.key.split("\n")[1]));
+  assert.deepEqual([code, files], [1, ["Release"]], log);
+  assert.ok(log.includes(`${outputs.request[1]} was withdrawn, or closed`) && log.includes(`Withdrew the request ${outputs.request[0]}`), log);
+});
+
 test("a step with several keys prints one link for all its requests", async (t) => {
   const inputs = await stepWithTwoKeys(), links = [];
   const { code, log, files, outputs } = await act(t, folderWith(t, { Release: TEXT }), inputs, (ids) => {

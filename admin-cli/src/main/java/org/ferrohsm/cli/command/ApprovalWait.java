@@ -292,7 +292,7 @@ public final class ApprovalWait {
         }
     }
 
-    /** Fails if the request has ended without approval. Approvers could not vote on the rest of its link. */
+    /** Fails if another request of the link has ended without approval. A link is approved whole, so the wait would be in vain. */
     private static void requireNotStopped(Requests requests, UUID id) {
         String state = requests.state(id).name().toLowerCase(Locale.ROOT);
         Optional<RequestRecord> record = requests.find(id);
@@ -301,10 +301,15 @@ public final class ApprovalWait {
         }
     }
 
-    /** Whether a request in this state, in lower case, has ended without approval. After a new policy, the command asks again. */
+    /** Whether a request in this state, in lower case, has ended without approval, and must not be made again. */
     public static boolean isStopped(String state, String reason) {
         return Set.of("denied", "revoked", "expired").contains(state)
-                || (state.equals("superseded") && !ClosingReason.isNewPolicy(reason));
+                || (state.equals("superseded") && !isEndedByNewPolicy(state, reason));
+    }
+
+    /** Whether a new policy has ended a request in this state, in lower case. Only then does a command ask again. */
+    public static boolean isEndedByNewPolicy(String state, String reason) {
+        return state.equals("superseded") && ClosingReason.isNewPolicy(reason);
     }
 
     private void announce(Request request) {
@@ -333,13 +338,9 @@ public final class ApprovalWait {
                 .policy(requests.session())
                 .filter(policy -> !Arrays.equals(policy.digest(), request.policyHash()))
                 .isPresent();
-        if (state != RequestState.SUPERSEDED
-                || !newPolicy
-                || !ClosingReason.isNewPolicy(Objects.toString(record.reason(), ""))) {
-            throw ended(
-                    request.id(),
-                    state.name().toLowerCase(Locale.ROOT),
-                    RequestWording.reason(record, requests.people()));
+        String end = state.name().toLowerCase(Locale.ROOT);
+        if (!newPolicy || !isEndedByNewPolicy(end, Objects.toString(record.reason(), ""))) {
+            throw ended(request.id(), end, RequestWording.reason(record, requests.people()));
         }
         invocation.remark("A new policy has ended the request. Asking again.");
     }

@@ -57,7 +57,7 @@ public final class ServiceFolder {
         this.config = config;
     }
 
-    /** Looked up late, because the drop-in's store has no such folder and takes changes that need none. */
+    /** The folder of the clients' files. It is found on use, since the drop-in has none, and most changes do not need it. */
     private Path folder() {
         return ServiceFolders.clients(config::value).toAbsolutePath();
     }

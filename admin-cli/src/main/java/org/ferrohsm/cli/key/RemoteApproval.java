@@ -24,7 +24,6 @@ import org.ferrohsm.cli.remote.Call;
 import org.ferrohsm.cli.remote.ServiceClient;
 import org.ferrohsm.core.admin.RequestLink;
 import org.ferrohsm.core.boot.Machine;
-import org.ferrohsm.core.governance.approval.ClosingReason;
 
 /** A call to the HTTP service that waits for approval. */
 final class RemoteApproval {
@@ -143,7 +142,7 @@ final class RemoteApproval {
             refusal.require();
             throw refusal.unexpected("status " + refusal.status());
         }
-        if (!state.equals("superseded") || !ClosingReason.isNewPolicy(reason)) {
+        if (!ApprovalWait.isEndedByNewPolicy(state, reason)) {
             throw ApprovalWait.ended(id, state, reason);
         }
     }
