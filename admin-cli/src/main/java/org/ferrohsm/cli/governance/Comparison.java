@@ -43,6 +43,9 @@ record Comparison(String given, Optional<String> form, String why) {
     private static final String OTHER_IMAGE =
             "it is for a file or another image, is forged, or has cosign sign more than the image, such as annotations";
 
+    private static final String NOT_BY_FOLDER =
+            "it is not for a signature, so no file in a folder counts. If you expect it, give its file by name";
+
     private static final String NO_NAME =
             "cosign's bundle signs only the digest, so the signature is valid for this image under any name";
 
@@ -109,13 +112,17 @@ record Comparison(String given, Optional<String> form, String why) {
         if (paths.size() == 1 && !Files.isDirectory(paths.get(0))) {
             return of(request, paths.get(0));
         }
-        // A link can name several requests, so the other files may be meant for other ones.
+        // A link can name several requests, so the other files may be meant for other ones. Anybody can add a request
+        // to it, so a policy or a ciphertext that only happens to be in a release's folder must not match.
+        boolean skipsFolders = !isSignature(request) && paths.stream().anyMatch(Files::isDirectory);
+        String why = isSignature(request) ? SIGN_MORE : skipsFolders ? NOT_BY_FOLDER : "";
         return paths.stream()
+                .filter(path -> !skipsFolders || !Files.isDirectory(path))
                 .flatMap(path -> filesIn(path).stream())
                 .map(file -> of(request, file))
                 .filter(Comparison::matches)
                 .findFirst()
-                .orElseGet(() -> new Comparison(given, Optional.empty(), isSignature(request) ? SIGN_MORE : ""));
+                .orElseGet(() -> new Comparison(given, Optional.empty(), why));
     }
 
     /** Compares a request for one operation with one file, and with what jsign would sign for it. */

@@ -151,6 +151,26 @@ class SittingTest extends SignedFilesFixture {
 
     @ParameterizedTest
     @MethodSource("ways")
+    void a_file_in_a_folder_vouches_only_for_a_signature(String way) throws IOException {
+        String release = ask("each", "app");
+        file("sample.json", POLICY.formatted(policyVersion + 1).replace("\"count\": 2", "\"count\": 1"));
+        Path sample = folder.resolve("sample.json");
+        String policy = requestOf(node.asOfficer("policy apply {}", sample));
+        String both = way + release + "," + policy;
+
+        assertSays(
+                10,
+                as("ann", "approve {} --file {}", both, folder),
+                "request " + policy + " does NOT match",
+                "it is not for a signature");
+        assertEquals(List.of(), votes(release, "approver"));
+        Answer named = node.run("approval show {} --file {} --file {}", release + "," + policy, folder, sample);
+        assertSays(0, named, "matches " + sample);
+        as("ann", "deny {}", both).succeeded();
+    }
+
+    @ParameterizedTest
+    @MethodSource("ways")
     void a_failure_halfway_names_the_votes_that_were_cast(String way) throws IOException {
         List<String> ids = List.of(ask("each", "a"), ask("each", "b"), ask("each", "c"), ask("each", "d"));
         as("bob", "approve {}", ids.get(1)).succeeded();
