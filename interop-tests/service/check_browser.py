@@ -12,7 +12,7 @@ from playwright.sync_api import expect, sync_playwright
 
 from browser import Browser, enter, press, tab_to
 from chat import chat_server
-from machine import EVERYTHING, NEEDS_APPROVAL, PROJECT, SO, Machine, b64
+from machine import EVERYTHING, NEEDS_APPROVAL, PROJECT, SO, Machine, b64, until
 
 KEYS = int(os.environ.get("KEYS", 10_000))
 REQUESTS = int(os.environ.get("REQUESTS", 1000))
@@ -231,6 +231,7 @@ def apply_a_change():
     visit(olga, f"requests/{re.search(UUID, json.dumps(request))[0]}", "repo:acme/app:environment:release", "request-change")
     machine.sh(olga.locator("pre").first.inner_text().replace("YOUR.key", "officer.key --passphrase env:PASSPHRASE --yes"))
     machine.sh(apply)
+    until(lambda: "repo:acme/app" in ci.get(url + "/api/v1/clients").text, what="the service to read the client's file")
     visit(ann, "policy?tab=changes", "client app-deploy", "policy-changes")
 
 
