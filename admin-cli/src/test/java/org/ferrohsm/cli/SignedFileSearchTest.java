@@ -87,13 +87,13 @@ class SignedFileSearchTest extends LineTest {
     }
 
     @Test
-    void each_signature_of_an_activation_has_its_own_checksum() throws Exception {
+    void each_signature_of_an_activation_has_its_own_checksum_and_no_approval_of_its_own() throws Exception {
         govern(", \"activation\": {\"uses\": 2}");
         approved("key sign release --in %a.tar --out %a.sig");
         user("key sign release --in %download --out %b.sig");
 
         assertEquals(
-                List.of("with release, approved by olga; checksum " + checksum("SHA-256", "=b.tar")),
+                List.of("with release, approved for any data by olga; checksum " + checksum("SHA-256", "=b.tar")),
                 signed("%download"));
     }
 }

@@ -156,7 +156,8 @@ final class Sentence {
         List<String> people = event.approvers();
         for (int at = 0; at < people.size(); at++) {
             if (at == 0) {
-                words(event.text("break-glass").isEmpty() ? ", approved by " : ", approved as an emergency by ");
+                words(", approved" + (event.text("activation").isEmpty() ? "" : " for any data")
+                        + (event.text("break-glass").isEmpty() ? "" : " as an emergency") + " by ");
             } else {
                 words(at == people.size() - 1 ? " and " : ", ");
             }

@@ -41,6 +41,9 @@ final class RequestAudit {
         if (FileList.isSubjectOf(request)) {
             event.detail("input", "files");
         }
+        if (request.isActivation()) {
+            event.detail("activation", request.uses());
+        }
         DataChecksum.in(request.description()).ifPresent(checksum -> event.detail(SignedData.CHECKSUM, checksum));
         RequestWording.origin(request).ifPresent(job -> {
             event.detail("origin", job.full()).detail("job", job.summary());
