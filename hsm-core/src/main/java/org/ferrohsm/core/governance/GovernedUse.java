@@ -325,7 +325,9 @@ public final class GovernedUse implements Lease {
         }
         try {
             guard.run();
-            governance.perform(action, endInput(), message, newest, mode, work);
+            // This comes first, because it adds to the action what approvers must know of the input.
+            byte[] digest = endInput();
+            governance.perform(action, digest, message, newest, mode, work);
             fetched = keeping == null ? null : keeping.found;
             stage = stage == Stage.REFUSED ? Stage.OPEN : stage;
         } catch (HsmException e) {

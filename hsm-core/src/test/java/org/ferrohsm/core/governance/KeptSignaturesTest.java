@@ -50,6 +50,7 @@ import org.ferrohsm.core.fixture.GovernedToken;
 import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.fixture.KeyUser;
 import org.ferrohsm.core.fixture.SteppedTime;
+import org.ferrohsm.core.governance.content.SignedInput;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.PolicyDifference;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
@@ -124,6 +125,26 @@ class KeptSignaturesTest {
         List<AuditEvent> fetches = succeeded(AuditAction.RESULT_READ);
         assertEquals(2, fetches.size());
         assertEquals(request.toString(), fetches.get(0).detail().get("request"));
+    }
+
+    @Test
+    void approvers_read_the_same_as_under_a_rule_that_keeps_nothing() {
+        long once = governed.key(session, "other", "once");
+        for (long each : new long[] {once, key}) {
+            assertDescribed("checksum", () -> sign(Ckm.CKM_ECDSA_SHA256, each, "app"));
+            assertDescribed(
+                    SignedInput.UNUSUAL, () -> sign(Ckm.CKM_ECDSA, each, "a digest that is longer than the key"));
+        }
+    }
+
+    private void assertDescribed(String words, Runnable call) {
+        UUID id = refused(call::run);
+        String description = governed.governance().requests(governed.token).stream()
+                .filter(record -> record.request().id().equals(id))
+                .map(record -> record.request().description())
+                .findFirst()
+                .orElseThrow();
+        assertTrue(description.contains(words), description);
     }
 
     @Test
