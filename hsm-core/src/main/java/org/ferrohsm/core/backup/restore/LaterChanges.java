@@ -5,6 +5,7 @@ package org.ferrohsm.core.backup.restore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
@@ -35,6 +37,10 @@ public final class LaterChanges {
     private static final int MOST_ADDITIONS = 20;
 
     private static final int MOST_OTHERS = 200;
+
+    /** The clocks of two nodes may differ by this much. */
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
+
     private static final Set<AuditAction> ADDITIONS =
             Set.of(AuditAction.KEY_GENERATE, AuditAction.OBJECT_CREATE, AuditAction.OBJECT_COPY);
 
@@ -146,6 +152,17 @@ public final class LaterChanges {
         return Stream.concat(additions.stream(), others.stream()).sorted(Comparator.comparingLong(Change::number));
     }
 
+    /** A warning if a change is dated clearly after the next one, so that its time cannot be trusted. */
+    private Optional<String> clockJump() {
+        List<Change> all = named().toList();
+        return IntStream.range(1, all.size())
+                .filter(at -> all.get(at - 1).time.isAfter(all.get(at).time.plus(CLOCK_SKEW)))
+                .mapToObj(at -> "Record " + all.get(at - 1).number + " is dated after the next change: the clock has"
+                        + " jumped, so it may be from before " + until + ". To include it, use --until "
+                        + (all.get(at).number - 1) + ".")
+                .findFirst();
+    }
+
     /** The last record of the log that the place claims to have; -1 if it has none. */
     public long last() {
         return last;
@@ -196,6 +213,9 @@ public final class LaterChanges {
                     + (withinLimit > 0 ? withinLimit + " of these changes" : "any changes from record " + first + " on")
                     + ". A restore ends with a whole file, and no usable one ends nearer to the limit. Its chain may"
                     + " have been deleted.");
+        }
+        if (until.isTime()) {
+            clockJump().ifPresent(lines::add);
         }
         if (!isComplete()) {
             lines.add("Later changes may be unlisted: "
