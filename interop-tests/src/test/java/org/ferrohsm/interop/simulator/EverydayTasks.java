@@ -139,7 +139,7 @@ final class EverydayTasks {
             if (ownsAnother) {
                 world.honest.run("client add probe --owner dba --allow monitor --replace");
             }
-            if (dice.chance("asked-again", 30)) {
+            if (world.setup.isGoverned && dice.chance("asked-again", 30)) {
                 // Nobody votes on this request, and the next file asks for something else.
                 world.honest.once(Account.ROOT, "apply " + file + " --again");
                 Folders.write(file, Folders.text(file).replace("[\"kmip\"]", "[\"kmip\", \"create\"]"));
