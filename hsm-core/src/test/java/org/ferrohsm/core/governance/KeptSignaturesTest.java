@@ -138,7 +138,7 @@ class KeptSignaturesTest {
     }
 
     private void assertDescribed(String words, Runnable call) {
-        UUID id = refused(call::run);
+        UUID id = refused(call);
         String description = governed.governance().requests(governed.token).stream()
                 .filter(record -> record.request().id().equals(id))
                 .map(record -> record.request().description())
