@@ -43,7 +43,7 @@ else
     for package in /release/*.deb; do
         dpkg-deb -R "$package" /unpacked
         [ ! -d /unpacked/usr/share/ferrohsm ] || echo '# A new comment.' >>/unpacked/usr/share/ferrohsm/ferrohsm.conf
-        sed -i -E 's/^Version: .*/&+1/; s/(\(= [^)]*)/\1+1/' /unpacked/DEBIAN/control
+        sed -i -E 's/^Version: .*/&+1/; s/(\(= [^)]*)/\1+1/g' /unpacked/DEBIAN/control
         dpkg-deb -Znone -b /unpacked /newer >/dev/null
         rm -r /unpacked
     done
