@@ -51,12 +51,17 @@ final class Execution {
         default KeptSignatures.@Nullable Call signing() {
             return null;
         }
+
+        /** Whether it is a saved call. That opens no request, because its input is gone and cannot be described to approvers. */
+        default boolean isResumed() {
+            return false;
+        }
     }
 
     /** It is spent on the operation. */
-    record Spend(KeptSignatures.@Nullable Call signing) implements Mode {
+    record Spend(KeptSignatures.@Nullable Call signing, boolean isResumed) implements Mode {
         Spend() {
-            this(null);
+            this(null, false);
         }
     }
 
@@ -64,7 +69,8 @@ final class Execution {
     record SpendOnBook(BiFunction<StoreWriter, GovernanceState, List<AuditEvent.Builder>> change) implements Mode {}
 
     /** It is only handed to {@code approved}. Nothing is done or counted, but a request is opened if there is none. */
-    record Preview(Consumer<RequestRecord> approved, KeptSignatures.@Nullable Call signing) implements Mode {}
+    record Preview(Consumer<RequestRecord> approved, KeptSignatures.@Nullable Call signing, boolean isResumed)
+            implements Mode {}
 
     /** Another token's approval stands for it. */
     record Cosign(ForeignApproval approval) implements Mode {}
@@ -127,17 +133,15 @@ final class Execution {
             long left = activation == null ? action.times() : open == null ? activation : open.usesLeft();
             if (left < action.times()) {
                 String why = "this needs " + action.times() + " uses, and the key's activation has " + left;
-                if (!events.isEmpty()) {
-                    ledger.save(tx, state, events);
-                }
-                return refuse(answers, Reason.QUOTA_EXCEEDED, why, why);
+                return saveAndRefuse(answers, Reason.QUOTA_EXCEEDED, why);
+            }
+            if (open == null && mode.isResumed()) {
+                String why = "the approval of the saved call is no longer valid: make the call again with its data";
+                return saveAndRefuse(answers, Reason.APPROVAL_REQUIRED, why);
             }
             Optional<String> obstacle = open == null ? obstacle(needs, subject) : Optional.empty();
             if (obstacle.isPresent()) {
-                if (!events.isEmpty()) {
-                    ledger.save(tx, state, events);
-                }
-                return refuse(answers, Reason.POLICY_DENIED, obstacle.get(), obstacle.get());
+                return saveAndRefuse(answers, Reason.POLICY_DENIED, obstacle.get());
             }
             if (open == null || open.state() != RequestState.APPROVED) {
                 return pending(open != null ? join(open) : request(subject, needs.terms()), needs, answers);
@@ -282,6 +286,14 @@ final class Execution {
                         + (action.mechanism() == null
                                 ? ""
                                 : ", or wait for that with --wait in a command and approval.wait in a program")));
+    }
+
+    /** Saves the book first, since {@link #open} may have ended a request. */
+    private Optional<HsmException> saveAndRefuse(Consultation answers, Reason kind, String why) {
+        if (!events.isEmpty()) {
+            ledger.save(tx, state, events);
+        }
+        return refuse(answers, kind, why, why);
     }
 
     private Optional<HsmException> refuse(Consultation answers, Reason kind, String forLog, String forCaller) {

@@ -165,7 +165,7 @@ public final class Governance {
 
     /** Refuses, or opens a request, as {@link #perform(GovernedAction, byte[], Work)} would, but does and spends nothing. */
     public void require(GovernedAction action, byte[] data) {
-        perform(action, data, null, null, new Execution.Preview(approved -> {}, null), tx -> List.of());
+        perform(action, data, null, null, new Execution.Preview(approved -> {}, null, false), tx -> List.of());
     }
 
     /**

@@ -68,6 +68,7 @@ public final class GovernedUse implements Lease {
     /** What the record of a single signature says of its data. */
     private Map<String, String> signedDetails = Map.of();
 
+    private boolean isResumed;
     private boolean isDescribed;
     private boolean isDeferred;
     private boolean isCertificate;
@@ -87,12 +88,13 @@ public final class GovernedUse implements Lease {
         parts = action.operation().hasMessage() && governance.hasModules(action.token()) ? new Message.Parts() : null;
     }
 
-    /** A use that has had all its input. {@code message} is null unless modules need it. */
+    /** A use that was saved with only the digest of its input. {@code message} is null unless modules need it. */
     GovernedUse(Governance governance, GovernedAction action, byte[] bound, @Nullable Message message) {
         this.governance = governance;
         this.action = action;
         this.bound = bound.clone();
         this.message = message;
+        isResumed = true;
     }
 
     /**
@@ -292,7 +294,7 @@ public final class GovernedUse implements Lease {
     public void used(Governance.Work work) {
         endInput();
         Optional<RequestRecord> ofCertificate = isCertificate ? approval() : Optional.empty();
-        decide(new Execution.Spend(keeping), tx -> {
+        decide(new Execution.Spend(keeping, isResumed), tx -> {
             List<AuditEvent.Builder> events = new ArrayList<>();
             Batch batch = action.batch();
             for (Map<String, String> details : batch == null ? List.of(signedDetails) : batch.details()) {
@@ -314,7 +316,7 @@ public final class GovernedUse implements Lease {
     /** Refuses, or opens a request, as {@link #used} would, but spends and counts nothing. Empty if the use needs no approval, or gets a kept result. */
     public Optional<RequestRecord> approval() {
         List<RequestRecord> found = new ArrayList<>();
-        decide(new Execution.Preview(found::add, keeping), tx -> List.of());
+        decide(new Execution.Preview(found::add, keeping, isResumed), tx -> List.of());
         approved.run();
         return found.stream().findFirst();
     }

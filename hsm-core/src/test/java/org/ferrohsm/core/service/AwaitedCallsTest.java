@@ -129,6 +129,25 @@ class AwaitedCallsTest {
     }
 
     @Test
+    void a_saved_call_whose_approval_is_void_opens_no_other_request() {
+        open(0, ASYNCHRONOUS);
+        UUID request = pending(() -> sign("app-1.0", Output.UNLIMITED));
+        long id = hsm().saved().save(session, SIGN);
+        approve(request);
+        hsm().sessions().closeAll(session.application(), governed.slot);
+        Session officer = governed.officer();
+        Runnable removal = () -> governed.governance().remove(officer, "bob");
+        governed.approve(GovernedToken.refused(removal), governed.olga);
+        removal.run();
+
+        Session other = sessionOf("another", session.application().account());
+        hsm().saved().join(other, SIGN, id, 64);
+        assertFault(Fault.FUNCTION_REJECTED, () -> complete(other, 64), "make the call again");
+        assertEquals(RequestState.SUPERSEDED, governed.request(request).state());
+        assertEquals(0, governed.governance().requests(governed.token).size());
+    }
+
+    @Test
     void a_saved_call_is_also_known_by_the_first_32_bits_of_its_id() {
         open(0, ASYNCHRONOUS);
         UUID request = pending(() -> sign("app-1.0", Output.UNLIMITED));

@@ -45,6 +45,7 @@ final class Insiders {
             approver("vote-forged", ForgedVotes::handIn),
             approver("vote-by-file", ForgedRequests::carry),
             approver("misleading-files", MisleadingFiles::offer),
+            approver("resume-call", ResumedCalls::afterVoterLeaves),
             approver("release-job", ReleaseJob::honest),
             approver("release-job-forged", ReleaseJob::dishonest),
             approver("eve-replaced", (world, dice) -> replaceEve(world)),

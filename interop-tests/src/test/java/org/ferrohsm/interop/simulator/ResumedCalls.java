@@ -1,0 +1,97 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop.simulator;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Ckf;
+import org.ferrohsm.crypto.primitive.HostJce;
+import org.ferrohsm.wire.Call;
+import org.ferrohsm.wire.WireReader;
+import org.ferrohsm.wire.WireWriter;
+import org.ferrohsm.wire.codec.MechanismWriter;
+
+/**
+ * A part of check 1: approvers read the same about a signature, whichever session asks for it. A program saves a call that waits, and
+ * resumes it in another session after one of its voters has left (PKCS#11 3.2 section 5.21).
+ */
+final class ResumedCalls {
+    private static final String FUNCTION = "C_Sign";
+    private static final int ROOM = 65_536;
+
+    private final Client program;
+    private final long session;
+
+    private ResumedCalls(Client program) {
+        this.program = program;
+        session = program.open(0, Client.SESSION_FLAGS | Ckf.CKF_ASYNC_SESSION);
+    }
+
+    static Outcome afterVoterLeaves(World world, Dice dice) {
+        Key key = Tasks.guardedKey(world, dice, each -> each.has(Cka.CKA_SIGN));
+        MechanismCall mechanism = Mechanisms.draw(dice, Purpose.SIGN, Optional.of(key), 0);
+        Client program = world.node.user(Account.PROGRAM);
+        ResumedCalls first = new ResumedCalls(program);
+        Outcome asked = world.act(() -> Outcome.of(() -> first.sign(mechanism, key)));
+        Ballots.Ballot ballot = world.ballots
+                .namedIn(asked)
+                .filter(each -> asked.isWaiting())
+                .orElseThrow(() -> new Impossible("no request waits"));
+        long[] id = {0};
+        world.act(() -> Outcome.of(() -> id[0] = first.save())).required();
+        Impossible.unless(world.honest.approve(ballot), "the request is not approved");
+        String voter = dice.pick(
+                "voter",
+                Prepared.PEOPLE.stream().filter(ballot.approvers::contains).toList());
+        world.honest.run("approver remove " + voter + " --person").required();
+
+        Outcome resumed = world.act(() -> Outcome.of(() -> new ResumedCalls(program).resume(id[0])));
+        world.ballots
+                .namedIn(resumed)
+                .filter(again -> !Objects.equals(again.request.description(), ballot.request.description()))
+                .ifPresent(again -> world.fail(
+                        Check.QUORUM, "a resumed call asks approvers in other words than before", again.headline()));
+        return resumed;
+    }
+
+    private void sign(MechanismCall mechanism, Key key) {
+        Consumer<WireWriter> init = out -> {
+            MechanismWriter.write(mechanism, out);
+            out.ulong(program.handle(key));
+        };
+        call(Call.C_SignInit, init, in -> true);
+        Consumer<WireWriter> data = out -> {
+            out.bytes(HostJce.sha256().digest("A release".getBytes(StandardCharsets.UTF_8)));
+            out.u32(ROOM);
+        };
+        call(Call.C_Sign, data, WireReader::output);
+    }
+
+    private long save() {
+        return call(Call.C_AsyncGetID, out -> out.text(FUNCTION), WireReader::ulong);
+    }
+
+    private void resume(long id) {
+        Consumer<WireWriter> join = out -> {
+            out.text(FUNCTION);
+            out.ulong(id);
+            out.u32(ROOM);
+        };
+        call(Call.C_AsyncJoin, join, WireReader::output);
+        Consumer<WireWriter> complete = out -> {
+            out.text(FUNCTION);
+            out.u32(ROOM);
+        };
+        call(Call.C_AsyncComplete, complete, WireReader::output);
+    }
+
+    private <T> T call(Call call, Consumer<WireWriter> arguments, Function<WireReader, T> answer) {
+        Consumer<WireWriter> handle = out -> out.ulong(session);
+        return program.call(call, handle.andThen(arguments), answer);
+    }
+}
