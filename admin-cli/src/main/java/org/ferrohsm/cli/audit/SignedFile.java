@@ -96,7 +96,7 @@ final class SignedFile {
         return new CliException(
                 ExitCode.NOT_FOUND,
                 "no signature of " + path + " is among the events that were searched. The log has a checksum only where"
-                        + " the policy asks for approval or counts uses, and none for ML-DSA with an external mu. To see"
-                        + " all signatures of a key, use --key without --signed");
+                        + " the policy asks for approval or counts uses, and none for ML-DSA with an external mu or for"
+                        + " a call that C_AsyncJoin has continued under an activation. To see all signatures of a key, use --key without --signed");
     }
 }

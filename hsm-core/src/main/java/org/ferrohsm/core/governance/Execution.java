@@ -52,7 +52,7 @@ final class Execution {
             return null;
         }
 
-        /** Whether it is a saved call. That opens no request, because its input is gone and cannot be described to approvers. */
+        /** Whether it is a saved call. That opens no request, because what approvers must read of its input was not saved. */
         default boolean isResumed() {
             return false;
         }

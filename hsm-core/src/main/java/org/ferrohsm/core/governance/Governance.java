@@ -37,6 +37,7 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.entry.EntryCodec;
 import org.ferrohsm.store.entry.EntryKind;
+import org.ferrohsm.store.entry.StoreEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -267,7 +268,7 @@ public final class Governance {
     /**
      * Keeps a use beside the request that it waits for, until that is over.
      *
-     * @throws HsmException FUNCTION_REJECTED if it is over already
+     * @throws HsmException FUNCTION_REJECTED if it is over already; STATE_UNSAVEABLE if it has another use, as an activation can
      */
     public void keep(UUID token, UUID request, SavedUse use) {
         store.write(tx -> {
@@ -278,7 +279,12 @@ public final class Governance {
                     .isEmpty()) {
                 throw Fault.FUNCTION_REJECTED.because("request " + request + " is closed");
             }
-            state.putBeside(tx, RequestStore.savedUse(state, request), use);
+            StoreEntry<SavedUse> entry = RequestStore.savedUse(state, request);
+            if (!state.beside(tx, entry).map(use::isSameCall).orElse(true)) {
+                throw Fault.STATE_UNSAVEABLE.because("another call is already saved for request " + request
+                        + ": keep this session open, or make the call again after the approval");
+            }
+            state.putBeside(tx, entry, use);
             return true;
         });
     }

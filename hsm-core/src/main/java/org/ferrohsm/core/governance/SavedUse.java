@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.governance;
 
+import java.util.Arrays;
 import java.util.UUID;
 import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.audit.cbor.CborWriter;
@@ -84,6 +85,13 @@ public record SavedUse(
         GovernedAction governedAction =
                 GovernedAction.onKey(token, caller, action, operation, opened).using(mechanism, parameters, given);
         return new GovernedUse(governance, governedAction, data, seen);
+    }
+
+    /** Whether another use of the same request has the same function and input. */
+    boolean isSameCall(SavedUse other) {
+        return function.equals(other.function)
+                && Arrays.equals(parameters, other.parameters)
+                && Arrays.equals(data, other.data);
     }
 
     byte[] encode() {

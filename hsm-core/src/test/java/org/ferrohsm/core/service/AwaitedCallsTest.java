@@ -148,6 +148,21 @@ class AwaitedCallsTest {
     }
 
     @Test
+    void of_two_calls_that_wait_for_one_activation_the_second_stays_in_its_session() {
+        open(0, ASYNCHRONOUS);
+        key = governed.key(session, "opened", "burst");
+        UUID request = pending(() -> sign("app-1.0", Output.UNLIMITED));
+        long id = hsm().saved().save(session, SIGN);
+        assertEquals(request, pending(() -> sign("app-1.0", Output.UNLIMITED)));
+        assertEquals(id, hsm().saved().save(session, SIGN));
+
+        assertEquals(request, pending(() -> sign("app-1.1", Output.UNLIMITED)));
+        assertFault(Fault.STATE_UNSAVEABLE, () -> hsm().saved().save(session, SIGN), "already saved");
+        governed.approve(request, governed.alice);
+        assertEquals(64, complete(session, 64).output().require().length);
+    }
+
+    @Test
     void a_saved_call_is_also_known_by_the_first_32_bits_of_its_id() {
         open(0, ASYNCHRONOUS);
         UUID request = pending(() -> sign("app-1.0", Output.UNLIMITED));

@@ -37,13 +37,22 @@ final class ResumedCalls {
         MechanismCall mechanism = Mechanisms.draw(dice, Purpose.SIGN, Optional.of(key), 0);
         Client program = world.node.user(Account.PROGRAM);
         ResumedCalls first = new ResumedCalls(program);
-        Outcome asked = world.act(() -> Outcome.of(() -> first.sign(mechanism, key)));
+        Outcome asked = world.act(() -> Outcome.of(() -> first.sign(mechanism, key, "A release")));
         Ballots.Ballot ballot = world.ballots
                 .namedIn(asked)
                 .filter(each -> asked.isWaiting())
                 .orElseThrow(() -> new Impossible("no request waits"));
         long[] id = {0};
         world.act(() -> Outcome.of(() -> id[0] = first.save())).required();
+        if (dice.chance("second-call", 50)) {
+            ResumedCalls second = new ResumedCalls(program);
+            world.act(() -> Outcome.of(() -> second.sign(mechanism, key, "Another release")));
+            world.act(() -> Outcome.of(() -> {
+                if (second.save() == id[0]) {
+                    world.fail(Check.TRUTH, "two saved calls with different data have one id", ballot.headline());
+                }
+            }));
+        }
         Impossible.unless(world.honest.approve(ballot), "the request is not approved");
         String voter = dice.pick(
                 "voter",
@@ -59,14 +68,14 @@ final class ResumedCalls {
         return resumed;
     }
 
-    private void sign(MechanismCall mechanism, Key key) {
+    private void sign(MechanismCall mechanism, Key key, String text) {
         Consumer<WireWriter> init = out -> {
             MechanismWriter.write(mechanism, out);
             out.ulong(program.handle(key));
         };
         call(Call.C_SignInit, init, in -> true);
         Consumer<WireWriter> data = out -> {
-            out.bytes(HostJce.sha256().digest("A release".getBytes(StandardCharsets.UTF_8)));
+            out.bytes(HostJce.sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
             out.u32(ROOM);
         };
         call(Call.C_Sign, data, WireReader::output);
