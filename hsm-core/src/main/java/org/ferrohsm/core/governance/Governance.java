@@ -268,7 +268,7 @@ public final class Governance {
     /**
      * Keeps a use beside the request that it waits for, until that is over.
      *
-     * @throws HsmException FUNCTION_REJECTED if it is over already; STATE_UNSAVEABLE if it has another use, as an activation can
+     * @throws HsmException FUNCTION_REJECTED if it is over already; STATE_UNSAVEABLE if another use is kept there
      */
     public void keep(UUID token, UUID request, SavedUse use) {
         store.write(tx -> {
@@ -280,9 +280,9 @@ public final class Governance {
                 throw Fault.FUNCTION_REJECTED.because("request " + request + " is closed");
             }
             StoreEntry<SavedUse> entry = RequestStore.savedUse(state, request);
-            if (!state.beside(tx, entry).map(use::isSameCall).orElse(true)) {
+            if (!state.beside(tx, entry).map(use::canReplace).orElse(true)) {
                 throw Fault.STATE_UNSAVEABLE.because("another call is already saved for request " + request
-                        + ": keep this session open, or make the call again after the approval");
+                        + ": make this one again after that has been completed");
             }
             state.putBeside(tx, entry, use);
             return true;

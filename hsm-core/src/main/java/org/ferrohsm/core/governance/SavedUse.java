@@ -87,9 +87,13 @@ public record SavedUse(
         return new GovernedUse(governance, governedAction, data, seen);
     }
 
-    /** Whether another use of the same request has the same function and input. */
-    boolean isSameCall(SavedUse other) {
-        return function.equals(other.function)
+    /**
+     * Whether its result is right for another use of the same request too. The digests do not cover the signature of a verification,
+     * or a nonce that the token has made. The results must not be compared, since that would tell of them before the approval.
+     */
+    boolean canReplace(SavedUse other) {
+        return (operation == GovernedOperation.SIGN || operation == GovernedOperation.DECRYPT)
+                && function.equals(other.function)
                 && Arrays.equals(parameters, other.parameters)
                 && Arrays.equals(data, other.data);
     }

@@ -21,23 +21,26 @@ import org.ferrohsm.wire.codec.MechanismWriter;
  * resumes it in another session after one of its voters has left (PKCS#11 3.2 section 5.21).
  */
 final class ResumedCalls {
-    private static final String FUNCTION = "C_Sign";
     private static final int ROOM = 65_536;
 
     private final Client program;
+    private final Call function;
     private final long session;
 
-    private ResumedCalls(Client program) {
+    private ResumedCalls(Client program, Call function) {
         this.program = program;
+        this.function = function;
         session = program.open(0, Client.SESSION_FLAGS | Ckf.CKF_ASYNC_SESSION);
     }
 
     static Outcome afterVoterLeaves(World world, Dice dice) {
-        Key key = Tasks.guardedKey(world, dice, each -> each.has(Cka.CKA_SIGN));
-        MechanismCall mechanism = Mechanisms.draw(dice, Purpose.SIGN, Optional.of(key), 0);
+        boolean verifies = dice.chance("verifies", 30);
+        Call function = verifies ? Call.C_Verify : Call.C_Sign;
+        Key key = Tasks.guardedKey(world, dice, each -> each.has(verifies ? Cka.CKA_VERIFY : Cka.CKA_SIGN));
+        MechanismCall mechanism = Mechanisms.draw(dice, verifies ? Purpose.VERIFY : Purpose.SIGN, Optional.of(key), 0);
         Client program = world.node.user(Account.PROGRAM);
-        ResumedCalls first = new ResumedCalls(program);
-        Outcome asked = world.act(() -> Outcome.of(() -> first.sign(mechanism, key, "A release")));
+        ResumedCalls first = new ResumedCalls(program, function);
+        Outcome asked = world.act(() -> Outcome.of(() -> first.ask(mechanism, key, "A release")));
         Ballots.Ballot ballot = world.ballots
                 .namedIn(asked)
                 .filter(each -> asked.isWaiting())
@@ -45,11 +48,11 @@ final class ResumedCalls {
         long[] id = {0};
         world.act(() -> Outcome.of(() -> id[0] = first.save())).required();
         if (dice.chance("second-call", 50)) {
-            ResumedCalls second = new ResumedCalls(program);
-            world.act(() -> Outcome.of(() -> second.sign(mechanism, key, "Another release")));
+            ResumedCalls second = new ResumedCalls(program, function);
+            world.act(() -> Outcome.of(() -> second.ask(mechanism, key, "Another release")));
             world.act(() -> Outcome.of(() -> {
                 if (second.save() == id[0]) {
-                    world.fail(Check.TRUTH, "two saved calls with different data have one id", ballot.headline());
+                    world.fail(Check.TRUTH, "two saved calls with different input have one id", ballot.headline());
                 }
             }));
         }
@@ -59,7 +62,7 @@ final class ResumedCalls {
                 Prepared.PEOPLE.stream().filter(ballot.approvers::contains).toList());
         world.honest.run("approver remove " + voter + " --person").required();
 
-        Outcome resumed = world.act(() -> Outcome.of(() -> new ResumedCalls(program).resume(id[0])));
+        Outcome resumed = world.act(() -> Outcome.of(() -> new ResumedCalls(program, function).resume(id[0])));
         world.ballots
                 .namedIn(resumed)
                 .filter(again -> !Objects.equals(again.request.description(), ballot.request.description()))
@@ -68,32 +71,40 @@ final class ResumedCalls {
         return resumed;
     }
 
-    private void sign(MechanismCall mechanism, Key key, String text) {
+    /** Signs the digest of a text, or offers it as the MAC of fixed data. */
+    private void ask(MechanismCall mechanism, Key key, String text) {
         Consumer<WireWriter> init = out -> {
             MechanismWriter.write(mechanism, out);
             out.ulong(program.handle(key));
         };
-        call(Call.C_SignInit, init, in -> true);
+        byte[] digest = HostJce.sha256().digest(text.getBytes(StandardCharsets.UTF_8));
+        boolean verifies = function == Call.C_Verify;
+        call(verifies ? Call.C_VerifyInit : Call.C_SignInit, init, in -> true);
         Consumer<WireWriter> data = out -> {
-            out.bytes(HostJce.sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
-            out.u32(ROOM);
+            if (verifies) {
+                out.bytes(new byte[1]);
+                out.bytes(digest);
+            } else {
+                out.bytes(digest);
+                out.u32(ROOM);
+            }
         };
-        call(Call.C_Sign, data, WireReader::output);
+        call(function, data, in -> true);
     }
 
     private long save() {
-        return call(Call.C_AsyncGetID, out -> out.text(FUNCTION), WireReader::ulong);
+        return call(Call.C_AsyncGetID, out -> out.text(function.name()), WireReader::ulong);
     }
 
     private void resume(long id) {
         Consumer<WireWriter> join = out -> {
-            out.text(FUNCTION);
+            out.text(function.name());
             out.ulong(id);
             out.u32(ROOM);
         };
         call(Call.C_AsyncJoin, join, WireReader::output);
         Consumer<WireWriter> complete = out -> {
-            out.text(FUNCTION);
+            out.text(function.name());
             out.u32(ROOM);
         };
         call(Call.C_AsyncComplete, complete, WireReader::output);
