@@ -282,7 +282,7 @@ public final class Governance {
             StoreEntry<SavedUse> entry = RequestStore.savedUse(state, request);
             if (!state.beside(tx, entry).map(use::canReplace).orElse(true)) {
                 throw Fault.STATE_UNSAVEABLE.because("another call is already saved for request " + request
-                        + ": make this one again after that has been completed");
+                        + ": keep this session open, and complete the call here");
             }
             state.putBeside(tx, entry, use);
             return true;
