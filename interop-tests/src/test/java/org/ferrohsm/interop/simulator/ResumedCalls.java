@@ -68,7 +68,7 @@ final class ResumedCalls {
                 .filter(again -> !Objects.equals(again.request.description(), ballot.request.description()))
                 .ifPresent(again -> world.fail(
                         Check.QUORUM, "a resumed call asks approvers in other words than before", again.headline()));
-        return resumed;
+        return Outcome.DONE;
     }
 
     /** Signs the digest of a text, or offers it as the MAC of fixed data. */
