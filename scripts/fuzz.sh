@@ -36,6 +36,7 @@ pkcs12     admin-cli/src/test/fuzz/pkcs12        org.ferrohsm.cli.pki.KeyStoreFu
 files      admin-cli/src/test/fuzz/files         org.ferrohsm.cli.pki.FilesFuzzTest
 secretkey  admin-cli/src/test/fuzz/openpgp-key   org.ferrohsm.cli.pki.OpenPgpKeyFuzzTest
 artifact   admin-cli/src/test/fuzz/artifact      org.ferrohsm.cli.codesign.ArtifactFuzzTest
+tokenfile  token-store/src/test/fuzz/tokenfile   org.ferrohsm.store.memory.TokenFileFuzzTest
 object     hsm-core/src/test/fuzz/object         org.ferrohsm.core.token.ObjectFuzzTest
 record     hsm-audit/src/test/fuzz/record        org.ferrohsm.audit.record.RecordFuzzTest
 config     hsm-core/src/test/fuzz/config         org.ferrohsm.core.boot.ConfigFuzzTest
@@ -59,7 +60,7 @@ increment  hsm-core/src/test/fuzz/increment      org.ferrohsm.core.backup.Increm
 lineage    hsm-core/src/test/fuzz/lineage        org.ferrohsm.core.backup.LineageFuzzTest
 kmip       rest-sidecar/src/test/fuzz/kmip       org.ferrohsm.rest.kmip.KmipFuzzTest
 '
-classes="hsm-client/target/test-classes:hsm-client/target/classes:pkcs11-bridge/target/test-classes:pkcs11-bridge/target/classes:hsm-values/target/test-classes:pkcs11-wire/target/test-classes:hsm-audit/target/test-classes:hsm-core/target/test-classes:$(
+classes="token-store/target/test-classes:hsm-client/target/test-classes:hsm-client/target/classes:pkcs11-bridge/target/test-classes:pkcs11-bridge/target/classes:hsm-values/target/test-classes:pkcs11-wire/target/test-classes:hsm-audit/target/test-classes:hsm-core/target/test-classes:$(
     cat pkcs11-bridge/target/fuzz-classpath 2>/dev/null):admin-cli/target/test-classes:admin-cli/target/classes:$(
     cat admin-cli/target/fuzz-classpath 2>/dev/null):rest-sidecar/target/test-classes:rest-sidecar/target/classes"
 

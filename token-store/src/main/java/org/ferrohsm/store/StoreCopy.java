@@ -147,6 +147,11 @@ public final class StoreCopy {
         }
     }
 
+    /** Writes all rows to an empty store, and leaves the source usable. */
+    public static void duplicate(TokenStore source, TokenStore target) {
+        source.read(from -> target.write(to -> walk(from, Optional.of(to))));
+    }
+
     /** Reads every row. */
     public static Contents contents(StoreReader tx) {
         return walk(tx, Optional.empty());

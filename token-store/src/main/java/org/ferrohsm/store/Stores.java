@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.store;
 
+import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,7 +13,9 @@ import org.ferrohsm.store.api.Migration;
 import org.ferrohsm.store.api.Node;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.TokenStore;
+import org.ferrohsm.store.memory.FileStore;
 import org.ferrohsm.store.memory.MemoryStore;
+import org.ferrohsm.store.memory.ReadOnlyCopy;
 import org.ferrohsm.store.postgres.PostgresMaintenance;
 import org.ferrohsm.store.postgres.PostgresStore;
 import org.ferrohsm.store.sqlite.SqliteStore;
@@ -43,7 +46,23 @@ public final class Stores {
      * @throws StoreException if the store cannot be opened
      */
     public static TokenStore open(String url) {
+        if (url.startsWith(FileStore.SCHEME)) {
+            return FileStore.open(Path.of(url.substring(FileStore.SCHEME.length())));
+        }
         return url.equals(MEMORY) ? new MemoryStore() : SqliteStore.open(file(url));
+    }
+
+    /** Creates a file without rows for {@code tokenfile:PATH}, which {@link #open} never does. */
+    public static void createTokenFile(Path file) throws IOException {
+        FileStore.create(file);
+    }
+
+    /** Copies a store into memory, where its keys can be used but nothing can be changed. Messages call it {@code location}. */
+    public static TokenStore readOnlyCopy(TokenStore source, String location) {
+        try (MemoryStore rows = new MemoryStore()) {
+            StoreCopy.duplicate(source, rows);
+            return new ReadOnlyCopy(location, rows);
+        }
     }
 
     /** The same for a {@linkplain #isRemote remote} store. */

@@ -27,6 +27,7 @@ final class MemoryWriter extends MemoryReader implements StoreWriter {
     private long lastPosition;
     private AuditLog audit;
     private boolean changed;
+    private boolean erasesSecret;
     private @Nullable StoreConflictException conflict;
 
     MemoryWriter(Snapshot base) {
@@ -40,9 +41,14 @@ final class MemoryWriter extends MemoryReader implements StoreWriter {
     }
 
     /** What is to be committed: the base itself if nothing was changed. */
-    Snapshot result() {
+    SnapshotStore.Commit result() {
         ready();
-        return changed ? snapshot() : base;
+        return new SnapshotStore.Commit(changed ? snapshot() : base, erasesSecret);
+    }
+
+    @Override
+    public void erasesSecret() {
+        erasesSecret = true;
     }
 
     @Override
@@ -93,6 +99,7 @@ final class MemoryWriter extends MemoryReader implements StoreWriter {
             copiedScopes.remove(token);
             objects.remove(token);
             copiedTokens.remove(token);
+            erasesSecret();
             changed();
         }
     }
@@ -138,6 +145,7 @@ final class MemoryWriter extends MemoryReader implements StoreWriter {
             return false;
         }
         ownObjects(token).remove(object);
+        erasesSecret();
         changed();
         return true;
     }
@@ -146,6 +154,7 @@ final class MemoryWriter extends MemoryReader implements StoreWriter {
     public void deleteObjects(UUID token) {
         ready();
         if (objects(token).size() > 0) {
+            erasesSecret();
             objects.remove(token);
             copiedTokens.remove(token);
             changed();

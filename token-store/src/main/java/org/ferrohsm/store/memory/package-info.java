@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-/** The store that lives in memory and ends with its process. */
+/** The stores that have all rows in memory: one that ends with its process, and one with a token file. */
 @NullMarked
 package org.ferrohsm.store.memory;
 
