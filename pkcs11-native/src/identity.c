@@ -70,18 +70,25 @@ static void add_network_variable(struct fingerprint *identity, const char *value
     fingerprint_add_text(identity, server == NULL ? value : server);
 }
 
+static void add_variables(struct fingerprint *identity, const char *first, const char *second)
+{
+    const char *values[] = {environment_value(first), environment_value(second)};
+    fingerprint_add_text(identity, values[0] == NULL ? "" : values[0]);
+    fingerprint_add_text(identity, values[1] == NULL ? "" : values[1]);
+}
+
 static void add_configuration(struct fingerprint *identity, const struct settings *settings)
 {
-    static const char *const variables[] = {"XDG_CONFIG_HOME", "XDG_DATA_HOME", "FERROHSM_JAVA_HOME", "FERROHSM_JAVA_OPTIONS"};
     char home[PATH_MAX];
     fingerprint_add_number(identity, settings->text.value);
+    add_variables(identity, "FERROHSM_JAVA_HOME", "FERROHSM_JAVA_OPTIONS");
+    if (settings->for_folders) {
+        return;
+    }
     fingerprint_add_text(identity, settings->named_file);
     fingerprint_add_text(identity, settings->folder);
     fingerprint_add_text(identity, home_folder(home) ? home : "");
-    for (size_t i = 0; i < sizeof variables / sizeof variables[0]; i++) {
-        const char *value = environment_value(variables[i]);
-        fingerprint_add_text(identity, value == NULL ? "" : value);
-    }
+    add_variables(identity, "XDG_CONFIG_HOME", "XDG_DATA_HOME");
     for (const char *const *name = environment_network_variables; *name != NULL; name++) {
         const char *value = environment_value(*name);
         add_network_variable(identity, value == NULL ? "" : value);
@@ -99,4 +106,12 @@ void identity_of(char name[IDENTITY_SIZE], const struct settings *settings)
     add_configuration(&rest, settings);
     surroundings_add(&rest);
     snprintf(name, IDENTITY_SIZE, "%016llx-%016llx", (unsigned long long) store.value, (unsigned long long) rest.value);
+}
+
+void identity_of_offered(char name[IDENTITY_SIZE])
+{
+    struct fingerprint build;
+    fingerprint_begin(&build);
+    add_build(&build);
+    snprintf(name, IDENTITY_SIZE, "softhsm2-offered-%016llx", (unsigned long long) build.value);
 }

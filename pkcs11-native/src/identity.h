@@ -15,6 +15,9 @@
  */
 void identity_of(char name[IDENTITY_SIZE], const struct settings *settings);
 
+/* Names the daemon that a user offers to their programs of the drop-in for SoftHSM2, whatever their surroundings are. */
+void identity_of_offered(char name[IDENTITY_SIZE]);
+
 /* Picks the identity of a store without a path, such as one in memory, so that future children share its daemon. */
 void identity_prepare(void);
 

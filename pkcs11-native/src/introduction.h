@@ -11,8 +11,8 @@
 #define LONGEST_PURPOSE 255
 #define PURPOSE_LINE_SIZE (sizeof "purpose=\n" + LONGEST_PURPOSE)
 /* Room for the caller's settings, and for all lines. */
-#define SETTINGS_SIZE 640
-#define INTRODUCTION_SIZE 1024
+#define SETTINGS_SIZE 1280
+#define INTRODUCTION_SIZE 1664
 
 #define TOO_OLD_FOR_SETTINGS "this node is too old to take a program's settings, such as approval.wait, and uses its own: upgrade it"
 

@@ -20,6 +20,7 @@
 #include "daemon.h"
 #include "daemonlog.h"
 #include "debug.h"
+#include "homefolder.h"
 #include "identity.h"
 #include "jvm_find.h"
 #include "jvm_start.h"
@@ -139,12 +140,20 @@ static enum found look_for_store(const char *folder, int *fd)
     return found;
 }
 
+/* The last resort is beside the store. The daemon of all token folders has none, and takes the home folder. */
+static bool find_folder(char folder[PATH_MAX], int number)
+{
+    char home[PATH_MAX + 1];
+    bool in_home = settings.for_folders && number == SOCKET_FOLDERS - 1 && home_folder(home);
+    return socket_folder(folder, number, user, in_home ? strcat(home, "/") : settings_store_file(&settings));
+}
+
 static enum found look(int *fd, bool any_for_store)
 {
     char folder[PATH_MAX];
     enum found found = NOBODY;
     for (int i = 0; i < SOCKET_FOLDERS && found == NOBODY; i++) {
-        int opened = socket_folder(folder, i, user, settings_store_file(&settings)) ? socket_folder_open(folder, user) : -1;
+        int opened = find_folder(folder, i) ? socket_folder_open(folder, user) : -1;
         if (opened >= 0) {
             close(opened);
             found = any_for_store ? look_for_store(folder, fd) : look_in(folder, identity, fd);
@@ -217,15 +226,15 @@ static enum begun begin(bool waited)
 {
     char folder[PATH_MAX];
     for (int i = 0; i < SOCKET_FOLDERS; i++) {
-        int opened = socket_folder(folder, i, user, settings_store_file(&settings)) ? socket_folder_make(folder, user) : -1;
+        int opened = find_folder(folder, i) ? socket_folder_make(folder, user) : -1;
         if (opened >= 0) {
             enum begun begun = flock(opened, LOCK_EX | LOCK_NB) == 0 ? begin_locked(opened, folder, waited) : BUSY;
             close(opened);
             return begun;
         }
     }
-    debug("cannot create the daemon's socket: this user needs write access to /run/user/UID, /dev/shm, /tmp or the store's folder. "
-          "Root uses the store's folder only if no other user can change it or a folder above it");
+    debug("cannot create the daemon's socket: this user needs write access to /run/user/UID, /dev/shm, /tmp or the %s folder. "
+          "Root uses that only if no other user can change it or a folder above it", settings.for_folders ? "home" : "store's");
     return FAILED;
 }
 
@@ -266,6 +275,14 @@ static CK_RV connect_to_owners(int *fd)
     return rv;
 }
 
+static CK_RV connect_to_offered(int *fd)
+{
+    pthread_mutex_lock(&lock);
+    CK_RV rv = look(fd, false) == FOUND ? CKR_OK : CKR_DEVICE_REMOVED;
+    pthread_mutex_unlock(&lock);
+    return rv;
+}
+
 static void choose(const struct settings *wanted, uid_t whose)
 {
     pthread_mutex_lock(&lock);
@@ -279,6 +296,15 @@ CK_RV private_daemon_open(const struct settings *wanted)
 {
     choose(wanted, geteuid());
     return daemon_open(connect_again);
+}
+
+CK_RV private_daemon_open_offered(const struct settings *wanted, bool offers)
+{
+    choose(wanted, geteuid());
+    pthread_mutex_lock(&lock);
+    identity_of_offered(identity);
+    pthread_mutex_unlock(&lock);
+    return daemon_open(offers ? connect_again : connect_to_offered);
 }
 
 int private_daemon_try(const struct settings *wanted)

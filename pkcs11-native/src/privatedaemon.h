@@ -19,6 +19,9 @@
  */
 CK_RV private_daemon_open(const struct settings *settings);
 
+/* Connects to the daemon of identity_of_offered. Only with `offers` does it start one. */
+CK_RV private_daemon_open_offered(const struct settings *settings, bool offers);
+
 /* Connects root to a daemon that the store's owner is running. Never starts one. */
 CK_RV private_daemon_open_owners(const struct settings *settings, uid_t owner);
 

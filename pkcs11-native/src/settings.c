@@ -218,3 +218,21 @@ bool settings_read(struct settings *settings)
     free(values);
     return right;
 }
+
+bool settings_lack_store(const struct settings *settings)
+{
+    char place[PATH_MAX];
+    struct os_file found;
+    const char *file = settings_store_file(settings);
+    if (file == NULL || !settings->plain || os_stat(file, &found) || errno != ENOENT) {
+        return false;
+    }
+    snprintf(place, sizeof place, "%s", file);
+    for (char *name; (name = strrchr(place, '/')) != NULL;) {
+        *name = '\0';
+        if (os_stat(place, &found)) {
+            return os_is_writable_folder(place);
+        }
+    }
+    return false;
+}

@@ -36,6 +36,8 @@ struct settings {
     char store_variable[PATH_MAX];
     /* Whether SOFTHSM2_CONF is set, and the environment does not say where the tokens are: see keeptokens.h. */
     bool keeps_tokens;
+    /* Whether the daemon is that of the drop-in for SoftHSM2, which serves all token folders and reads no configuration. */
+    bool for_folders;
     /* Whether the file is valid and leaves new tokens with the default profile. */
     bool plain;
     /* The base for relative paths in the file: the working folder, or / if it has none. */

@@ -1,8 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
 /* What follows from the settings, whether settings.c or the drop-in for SoftHSM2 has read them. */
-#include <errno.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "debug.h"
@@ -12,24 +10,6 @@ const char *settings_store_file(const struct settings *settings)
 {
     const size_t scheme = strlen(STORE_IN_FILE);
     return strncmp(settings->store, STORE_IN_FILE, scheme) == 0 ? settings->store + scheme : NULL;
-}
-
-bool settings_lack_store(const struct settings *settings)
-{
-    char place[PATH_MAX];
-    struct os_file found;
-    const char *file = settings_store_file(settings);
-    if (file == NULL || !settings->plain || os_stat(file, &found) || errno != ENOENT) {
-        return false;
-    }
-    snprintf(place, sizeof place, "%s", file);
-    for (char *name; (name = strrchr(place, '/')) != NULL;) {
-        *name = '\0';
-        if (os_stat(place, &found)) {
-            return os_is_writable_folder(place);
-        }
-    }
-    return false;
 }
 
 void settings_report_unused(const struct settings *settings)

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -109,4 +110,16 @@ void surroundings_add(struct fingerprint *identity)
     add_namespaces(identity);
     add_service(identity);
     add_restrictions(identity);
+}
+
+void surroundings_add_privileges(struct fingerprint *identity)
+{
+    char status[4096];
+    struct stat root = {0};
+    read_some("/proc/self/status", status, sizeof status);
+    add_status_line(identity, status, "\nCapEff:");
+    add_status_line(identity, status, "\nNoNewPrivs:");
+    stat("/", &root);
+    fingerprint_add_number(identity, root.st_dev);
+    fingerprint_add_number(identity, root.st_ino);
 }

@@ -23,6 +23,28 @@ static const struct {
 #include "mechanismnames.inc"
 };
 
+/* The mechanisms of SoftHSM2 2.6.1. Programs that were written for it can fail when a list has others. */
+static const CK_MECHANISM_TYPE usual[] = {
+    CKM_AES_CBC, CKM_AES_CBC_ENCRYPT_DATA, CKM_AES_CBC_PAD, CKM_AES_CMAC, CKM_AES_CTR, CKM_AES_ECB, CKM_AES_ECB_ENCRYPT_DATA, CKM_AES_GCM,
+    CKM_AES_KEY_GEN, CKM_AES_KEY_WRAP, CKM_AES_KEY_WRAP_PAD, CKM_DES2_KEY_GEN, CKM_DES3_CBC, CKM_DES3_CBC_ENCRYPT_DATA, CKM_DES3_CBC_PAD,
+    CKM_DES3_CMAC, CKM_DES3_ECB, CKM_DES3_ECB_ENCRYPT_DATA, CKM_DES3_KEY_GEN, CKM_DES_CBC, CKM_DES_CBC_ENCRYPT_DATA, CKM_DES_CBC_PAD,
+    CKM_DES_ECB, CKM_DES_ECB_ENCRYPT_DATA, CKM_DES_KEY_GEN, CKM_DH_PKCS_DERIVE, CKM_DH_PKCS_KEY_PAIR_GEN, CKM_DH_PKCS_PARAMETER_GEN,
+    CKM_DSA, CKM_DSA_KEY_PAIR_GEN, CKM_DSA_PARAMETER_GEN, CKM_DSA_SHA1, CKM_DSA_SHA224, CKM_DSA_SHA256, CKM_DSA_SHA384, CKM_DSA_SHA512,
+    CKM_ECDH1_DERIVE, CKM_ECDSA, CKM_EC_EDWARDS_KEY_PAIR_GEN, CKM_EC_KEY_PAIR_GEN, CKM_EDDSA, CKM_GENERIC_SECRET_KEY_GEN, CKM_MD5,
+    CKM_MD5_HMAC, CKM_MD5_RSA_PKCS, CKM_RSA_PKCS, CKM_RSA_PKCS_KEY_PAIR_GEN, CKM_RSA_PKCS_OAEP, CKM_RSA_PKCS_PSS, CKM_RSA_X_509,
+    CKM_SHA1_RSA_PKCS, CKM_SHA1_RSA_PKCS_PSS, CKM_SHA224, CKM_SHA224_HMAC, CKM_SHA224_RSA_PKCS, CKM_SHA224_RSA_PKCS_PSS, CKM_SHA256,
+    CKM_SHA256_HMAC, CKM_SHA256_RSA_PKCS, CKM_SHA256_RSA_PKCS_PSS, CKM_SHA384, CKM_SHA384_HMAC, CKM_SHA384_RSA_PKCS,
+    CKM_SHA384_RSA_PKCS_PSS, CKM_SHA512, CKM_SHA512_HMAC, CKM_SHA512_RSA_PKCS, CKM_SHA512_RSA_PKCS_PSS, CKM_SHA_1, CKM_SHA_1_HMAC};
+
+static bool is_among(CK_MECHANISM_TYPE mechanism, const CK_MECHANISM_TYPE *list, size_t count)
+{
+    bool listed = false;
+    for (size_t i = 0; i < count; i++) {
+        listed |= list[i] == mechanism;
+    }
+    return listed;
+}
+
 static void add_mechanism(struct softhsm2_config *config, const char *name)
 {
     for (size_t i = 0; i < sizeof known / sizeof known[0]; i++) {
@@ -131,11 +153,7 @@ bool softhsm2_config_read(struct softhsm2_config *config)
 
 bool softhsm2_config_allows(const struct softhsm2_config *config, CK_MECHANISM_TYPE mechanism)
 {
-    bool listed = false;
-    for (size_t i = 0; i < config->mechanism_count; i++) {
-        listed |= config->mechanisms[i] == mechanism;
-    }
-    return listed == config->lists_allowed;
+    return is_among(mechanism, config->mechanisms, config->mechanism_count) == config->lists_allowed;
 }
 
 size_t softhsm2_config_select(const struct softhsm2_config *config, CK_MECHANISM_TYPE *mechanisms, size_t count)
@@ -144,7 +162,8 @@ size_t softhsm2_config_select(const struct softhsm2_config *config, CK_MECHANISM
     for (size_t round = 0; round < (config->lists_allowed ? config->mechanism_count : 1); round++) {
         for (size_t i = selected; i < count; i++) {
             CK_MECHANISM_TYPE type = mechanisms[i];
-            if (config->lists_allowed ? type == config->mechanisms[round] : softhsm2_config_allows(config, type)) {
+            if (config->lists_allowed ? type == config->mechanisms[round]
+                                      : softhsm2_config_allows(config, type) && is_among(type, usual, sizeof usual / sizeof *usual)) {
                 mechanisms[i] = mechanisms[selected];
                 mechanisms[selected++] = type;
             }

@@ -31,7 +31,7 @@ bool softhsm2_config_read(struct softhsm2_config *config);
 
 bool softhsm2_config_allows(const struct softhsm2_config *config, CK_MECHANISM_TYPE mechanism);
 
-/* Moves those that are allowed to the front, in the order in which the file lists them. Returns their number. */
+/* Moves those to the front that programs are shown: the file's, in its order, or else SoftHSM2's that are allowed. Returns their number. */
 size_t softhsm2_config_select(const struct softhsm2_config *config, CK_MECHANISM_TYPE *mechanisms, size_t count);
 
 #endif

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "dropin.h"
 
-#include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
@@ -15,35 +14,26 @@
 #include "privatedaemon.h"
 #include "settings.h"
 #include "slotids.h"
+#include "surroundings.h"
 
 /* As in org.ferrohsm.core.config.DropInStore. */
 #define SCHEME "softhsm2:"
-#define STORE_FOLDER "/ferrohsm-softhsm2"
-#define STORE_FILE STORE_FOLDER "/store.db"
+#define TOKEN_FILE "ferrohsm.token"
+#define OLD_FOLDER "ferrohsm-softhsm2"
+#define OLD_FILE "store.db"
+
+/* The rest of the caller's settings is for the folder's identity, and for a purpose. */
+#define LONGEST_FOLDER (SETTINGS_SIZE - 64 - PURPOSE_LINE_SIZE)
+#define MOST_GROUPS 1024
+#define PACKAGED_LIBRARY "/usr/lib/ferrohsm/lib/libferrohsm-pkcs11.so"
 
 static struct softhsm2_config config;
 static const char *program;
+static bool offers_daemon;
 
 const struct softhsm2_config *dropin_config(void)
 {
     return &config;
-}
-
-int dropin_lock(int operation)
-{
-    int folder = open(config.token_folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    while (flock(folder, operation) != 0 && errno == EINTR) {
-    }
-    return folder;
-}
-
-void dropin_unlock(int lock)
-{
-    if (lock >= 0) {
-        /* A child that another thread has forked shares the lock, so closing is not enough. */
-        flock(lock, LOCK_UN);
-        close(lock);
-    }
 }
 
 void dropin_set_program(const char *path)
@@ -51,7 +41,7 @@ void dropin_set_program(const char *path)
     program = path;
 }
 
-/* The product's files lie relative to the main library, which is in the folder above. */
+/* The product's files lie relative to the main library, which is in the folder above. A copy of the drop-in uses the Debian package. */
 static bool find_product(void)
 {
     static char library[PATH_MAX + 32];
@@ -68,6 +58,9 @@ static bool find_product(void)
     *strrchr(own, '/') = '\0';
     snprintf(library, sizeof library, "%s/../libferrohsm-pkcs11.so", own);
     if (!os_exists(library)) {
+        strcpy(library, PACKAGED_LIBRARY);
+    }
+    if (!os_exists(library)) {
         debug("%s is not in FerroHSM's folder: link to the drop-in instead of copying it", name);
         library[0] = '\0';
         return false;
@@ -76,68 +69,109 @@ static bool find_product(void)
     return true;
 }
 
-static bool has_file(const char *folder, const char *name)
+static bool can_read(const char *folder, const char *name)
 {
     char path[PATH_MAX];
-    return snprintf(path, sizeof path, "%s/%s/%s", config.token_folder, folder, name) < PATH_MAX && os_exists(path);
+    return snprintf(path, sizeof path, "%s/%s/%s", config.token_folder, folder, name) < PATH_MAX && faccessat(AT_FDCWD, path, R_OK, AT_EACCESS) == 0;
 }
 
-static void count_token(void *count, const char *name, bool readable)
+struct census {
+    unsigned ours;
+    unsigned softhsm2s;
+};
+
+static void count_token(void *argument, const char *name, bool readable)
 {
+    struct census *census = argument;
     (void) readable;
-    /* SoftHSM2 takes every folder for a token, and leaves files in ours too. */
-    if (name[0] != '.' && strcmp(name, STORE_FOLDER + 1) != 0 && (has_file(name, "token.object") || has_file(name, "sqlite3.db"))) {
-        ++*(unsigned *) count;
+    if (name[0] == '.') {
+        return;
     }
+    /* SoftHSM2 takes every folder for a token, and leaves files in ours too. */
+    if (can_read(name, TOKEN_FILE) || (strncmp(name, OLD_FOLDER, strlen(OLD_FOLDER)) == 0 && can_read(name, OLD_FILE))) {
+        census->ours++;
+    } else if (can_read(name, "token.object") || can_read(name, "sqlite3.db")) {
+        census->softhsm2s++;
+    }
+}
+
+static struct census take_census(void)
+{
+    struct census census = {0};
+    os_list(config.token_folder, count_token, &census);
+    return census;
 }
 
 /* Once in a process. */
 static void mention_hidden_tokens(void)
 {
     static bool mentioned;
-    unsigned count = 0;
-    if (!mentioned && os_list(config.token_folder, count_token, &count) && count > 0) {
+    unsigned count = mentioned ? 0 : take_census().softhsm2s;
+    if (count > 0) {
         mentioned = true;
         warn_user("%s has %u token%s of SoftHSM2, which this drop-in neither shows nor changes: `ferrohsm doctor --store " SCHEME
              "%s` says how to import %s", config.token_folder, count, count == 1 ? "" : "s", config.token_folder, count == 1 ? "it" : "them");
     }
 }
 
+/* The daemon opens tokens with the rights of the program that has started it, so only programs with the same rights share one. */
+static void add_rights(struct fingerprint *text)
+{
+    gid_t groups[MOST_GROUPS];
+    int count = getgroups(MOST_GROUPS, groups);
+    fingerprint_add_number(text, getegid());
+    fingerprint_add(text, groups, count < 0 ? 0 : (size_t) count * sizeof *groups);
+    surroundings_add_privileges(text);
+}
+
 bool settings_read(struct settings *settings)
 {
+    struct stat folder;
     memset(settings, 0, sizeof *settings);
-    if (!find_product() || !softhsm2_config_read(&config)) {
+    if (!find_product() || !softhsm2_config_read(&config) || stat(config.token_folder, &folder) != 0) {
         return false;
     }
-    if (snprintf(settings->store, PATH_MAX, STORE_IN_FILE "%s" STORE_FILE, config.token_folder) >= PATH_MAX
-        || snprintf(settings->store_variable, PATH_MAX, SCHEME "%s", config.token_folder) >= PATH_MAX) {
-        debug("the path of the token folder is too long");
+    if (strlen(config.token_folder) > LONGEST_FOLDER || strchr(config.token_folder, '\n') != NULL) {
+        debug("the path of the token folder has a line break, or more than %zu bytes", LONGEST_FOLDER);
         return false;
     }
-    settings->plain = true;
+    snprintf(settings->lines, SETTINGS_SIZE, "folder=%llu %llu %.*s\n", (unsigned long long) folder.st_dev, (unsigned long long) folder.st_ino,
+        (int) LONGEST_FOLDER, config.token_folder);
+    strcpy(settings->store, SCHEME);
+    strcpy(settings->store_variable, SCHEME);
     strcpy(settings->folder, "/");
+    settings->for_folders = true;
     fingerprint_begin(&settings->text);
-    fingerprint_add_text(&settings->text, settings->store_variable);
+    add_rights(&settings->text);
     mention_hidden_tokens();
     return true;
+}
+
+bool settings_lack_store(const struct settings *settings)
+{
+    (void) settings;
+    return !offers_daemon && take_census().ours == 0;
+}
+
+void dropin_offer_daemon(void)
+{
+    offers_daemon = true;
 }
 
 /* A JVM in this process would read the user's own configuration, so only a private daemon will do. */
 CK_RV local_open_store(const struct settings *settings, enum route *route)
 {
-    char folder[PATH_MAX + sizeof STORE_FOLDER];
     if (environment_is_foreign()) {
         debug("a set-user-ID or set-group-ID program cannot use the drop-in for SoftHSM2: use the machine's daemon");
         return CKR_GENERAL_ERROR;
     }
-    /* The daemon's name depends on this folder, so the next program would otherwise start a second one. */
-    snprintf(folder, sizeof folder, "%s" STORE_FOLDER, config.token_folder);
-    if (mkdir(folder, 0700) != 0 && errno != EEXIST) {
-        debug("cannot create %s: %s", folder, strerror(errno));
-        return CKR_GENERAL_ERROR;
-    }
-    CK_RV rv = private_daemon_open(settings);
     *route = DAEMON;
+    CK_RV rv = offers_daemon ? private_daemon_open_offered(settings, true) : private_daemon_open(settings);
+    if (rv != CKR_OK && !offers_daemon) {
+        rv = private_daemon_open_offered(settings, false);
+        debug(rv == CKR_OK ? "using the daemon of softhsm2-util --keep-running"
+                           : "if this program's restrictions keep Java from starting, run softhsm2-util --keep-running outside them, as the same user");
+    }
     return rv == CKR_DEVICE_REMOVED ? CKR_GENERAL_ERROR : rv;
 }
 

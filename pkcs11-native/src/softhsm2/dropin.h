@@ -3,8 +3,6 @@
 #ifndef FERROHSM_SOFTHSM2_DROPIN_H
 #define FERROHSM_SOFTHSM2_DROPIN_H
 
-#include <sys/file.h>
-
 #include "config.h"
 
 /*
@@ -15,12 +13,8 @@
 /* What the last C_Initialize has read. */
 const struct softhsm2_config *dropin_config(void);
 
-/*
- * Locks the token folder as flock does, until dropin_unlock gets the result. Creating and deleting a token move the free slot. Without the
- * lock, two programs could choose the same free slot, and the second would erase the first one's token.
- */
-int dropin_lock(int operation);
-void dropin_unlock(int lock);
+/* Before C_Initialize: it then starts a daemon that also serves this user's programs which cannot start one, and stays connected to it. */
+void dropin_offer_daemon(void);
 
 /* For softhsm2-util, which has the library in itself: its own path. */
 void dropin_set_program(const char *path);

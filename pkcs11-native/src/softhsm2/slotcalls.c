@@ -9,7 +9,7 @@
 #include "process.h"
 #include "slotids.h"
 
-/* Programs find their token by these, as in pkcs11:model=SoftHSM%20v2. The descriptions say what it really is. */
+/* Programs find their token by these, as in pkcs11:model=SoftHSM%20v2. The slot's description says what it really is. */
 #define MAKER "SoftHSM project"
 #define MODEL "SoftHSM v2"
 static const CK_VERSION version = {2, 6};
@@ -27,7 +27,7 @@ CK_RV C_GetInfo(CK_INFO_PTR pInfo)
     CK_RV rv = plain_GetInfo(pInfo);
     if (rv == CKR_OK) {
         PAD(pInfo->manufacturerID, "SoftHSM");
-        PAD(pInfo->libraryDescription, "FerroHSM in place of SoftHSM2");
+        PAD(pInfo->libraryDescription, "Implementation of PKCS11");
         pInfo->libraryVersion = version;
     }
     return rv;
@@ -42,10 +42,8 @@ CK_RV C_GetSlotInfo(CK_SLOT_ID slotID, CK_SLOT_INFO_PTR pInfo)
 {
     char description[80];
     CK_SLOT_ID slot;
-    int lock = dropin_lock(LOCK_SH);
     CK_RV rv = slot_ids_slot(slotID, &slot);
     rv = rv == CKR_OK ? plain_GetSlotInfo(slot, pInfo) : rv;
-    dropin_unlock(lock);
     if (rv == CKR_OK) {
         snprintf(description, sizeof description, "SoftHSM slot ID 0x%lx (FerroHSM: PINs can read all keys)", slotID);
         PAD(pInfo->slotDescription, description);
@@ -59,10 +57,8 @@ CK_RV C_GetSlotInfo(CK_SLOT_ID slotID, CK_SLOT_INFO_PTR pInfo)
 CK_RV C_GetTokenInfo(CK_SLOT_ID slotID, CK_TOKEN_INFO_PTR pInfo)
 {
     CK_SLOT_ID slot;
-    int lock = dropin_lock(LOCK_SH);
     CK_RV rv = slot_ids_slot(slotID, &slot);
     rv = rv == CKR_OK ? plain_GetTokenInfo(slot, pInfo) : rv;
-    dropin_unlock(lock);
     if (rv == CKR_OK) {
         PAD(pInfo->manufacturerID, MAKER);
         PAD(pInfo->model, MODEL);
@@ -109,10 +105,7 @@ CK_RV C_GetMechanismInfo(CK_SLOT_ID slotID, CK_MECHANISM_TYPE type, CK_MECHANISM
 
 CK_RV C_InitToken(CK_SLOT_ID slotID, CK_UTF8CHAR_PTR pPin, CK_ULONG ulPinLen, CK_UTF8CHAR_PTR pLabel)
 {
-    int lock = dropin_lock(LOCK_EX);
-    CK_RV rv = slot_ids_init_token(slotID, pPin, ulPinLen, pLabel);
-    dropin_unlock(lock);
-    return rv;
+    return slot_ids_init_token(slotID, pPin, ulPinLen, pLabel);
 }
 
 /* SoftHSM2 has no events. */

@@ -137,10 +137,9 @@ static CK_RV refresh(void)
     return rv;
 }
 
-/* Another program may have taken the free slot, so only a token's slot is remembered. */
 static CK_RV find(CK_SLOT_ID id, CK_SLOT_ID *slot)
 {
-    CK_RV rv = with_id(id) == NULL ? refresh() : CKR_OK;
+    CK_RV rv = with_id(id) == NULL && (id != free_slot.id || id == NONE) ? refresh() : CKR_OK;
     const struct token *found = id == free_slot.id ? &free_slot : with_id(id);
     /* The store has no slot NONE, and refuses it after the checks that come first. */
     *slot = found == NULL ? NONE : found->slot;

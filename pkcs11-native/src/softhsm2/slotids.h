@@ -22,7 +22,7 @@ CK_RV slot_ids_slot(CK_SLOT_ID id, CK_SLOT_ID *slot);
 /* The id of a slot of the store. It is the free slot's unless the slot has a token. */
 CK_SLOT_ID slot_ids_id(CK_SLOT_ID slot);
 
-/* As C_InitToken. The caller keeps other programs from taking the free slot meanwhile. */
+/* As C_InitToken. */
 CK_RV slot_ids_init_token(CK_SLOT_ID id, CK_UTF8CHAR_PTR pin, CK_ULONG length, CK_UTF8CHAR_PTR label);
 
 #endif

@@ -184,12 +184,10 @@ static CK_RV discard(CK_SLOT_ID id)
         return rv;
     }
     struct call call;
-    int lock = dropin_lock(LOCK_EX);
     call_begin(&call, CALL_C_Administer, REQUEST_C_Administer);
     put_length_and_bytes(&call, DISCARD, strlen(DISCARD), CKR_GENERAL_ERROR);
     put_ulong(&call, slot);
     call_run(&call, RESPONSE_C_Administer);
-    dropin_unlock(lock);
     return call_end(&call);
 }
 
@@ -203,5 +201,5 @@ bool tokens_delete(CK_FUNCTION_LIST_PTR p11, const struct options *options)
     return find(p11, options->serial, options->token, &slot) && succeeded(p11->C_GetTokenInfo(slot, &token), "read the token")
         && printf("Found token (%.*s) with matching %s.\n", FIELD(token.serialNumber), criterion(options)) > 0
         && succeeded(discard(slot), "delete the token")
-        && printf("The token (%s/%.*s) has been deleted.\n", dropin_config()->token_folder, FIELD(token.serialNumber)) > 0;
+        && printf("The token (%.*s in %s) has been deleted.\n", FIELD(token.serialNumber), dropin_config()->token_folder) > 0;
 }

@@ -12,6 +12,7 @@
 
 /* The version whose options and output these are. Scripts compare it. */
 #define VERSION "2.6.1"
+#define KEEP_SECONDS 5
 
 static const char usage[] = "Usage: softhsm2-util ACTION [OPTIONS]\n"
     "FerroHSM's drop-in for SoftHSM2. Its tokens are for tests: they protect no key from its PIN.\n"
@@ -21,6 +22,7 @@ static const char usage[] = "Usage: softhsm2-util ACTION [OPTIONS]\n"
     "  --init-token         creates a token, or erases one; needs --label\n"
     "  --import FILE        imports a key pair from PEM; needs --label and --id\n"
     "  --delete-token       deletes the token of --token or --serial, without a PIN\n"
+    "  --keep-running       runs until it is ended, and meanwhile lends a daemon to this user's hardened programs\n"
     "  -h, --help           shows this text\n"
     "  -v, --version        shows the version of SoftHSM2 that this follows\n"
     "\n"
@@ -40,7 +42,7 @@ static const char usage[] = "Usage: softhsm2-util ACTION [OPTIONS]\n"
     "  --force              import a key pair although its id is in use\n"
     "  --module FILE        use another PKCS#11 library, except for --delete-token\n";
 
-enum action { SHOW = 'S', INITIALISE = 'N', IMPORT = 'I', DELETE = 'D', HELP = 'h', SHOW_VERSION = 'v', WRONG = '?', NO_ACTION = 0 };
+enum action { SHOW = 'S', INITIALISE = 'N', IMPORT = 'I', DELETE = 'D', KEEP = 'K', HELP = 'h', SHOW_VERSION = 'v', WRONG = '?', NO_ACTION = 0 };
 
 /* getopt_long takes an abbreviation for ambiguous only if the options differ in their codes. */
 static const struct option known[] = {
@@ -48,6 +50,7 @@ static const struct option known[] = {
     {"init-token", no_argument, NULL, INITIALISE},
     {"import", required_argument, NULL, IMPORT},
     {"delete-token", no_argument, NULL, DELETE},
+    {"keep-running", no_argument, NULL, KEEP},
     {"help", no_argument, NULL, HELP},
     {"version", no_argument, NULL, SHOW_VERSION},
     {"aes", no_argument, NULL, 'a'},
@@ -127,11 +130,25 @@ static bool start(CK_FUNCTION_LIST_PTR p11, bool is_drop_in)
     return succeeded(rv, "initialize the module");
 }
 
+/* Each call starts the daemon again if it has ended. */
+static bool keep_running(CK_FUNCTION_LIST_PTR p11)
+{
+    puts("The daemon is ready.");
+    fflush(stdout);
+    for (CK_SESSION_INFO info; p11->C_GetSessionInfo(1, &info) != CKR_DEVICE_REMOVED;) {
+        sleep(KEEP_SECONDS);
+    }
+    return fail("The daemon has ended, and cannot be started again.");
+}
+
 static bool act(enum action action, CK_FUNCTION_LIST_PTR p11, const struct options *options)
 {
     CK_SLOT_ID slot;
     if (action == SHOW) {
         return tokens_show(p11);
+    }
+    if (action == KEEP) {
+        return keep_running(p11);
     }
     if (action == DELETE) {
         return tokens_delete(p11, options);
@@ -157,7 +174,10 @@ int main(int count, char **arguments)
         return action == NO_ACTION;
     }
     dropin_set_program("/proc/self/exe");
-    const char *module = action == DELETE ? NULL : options.module;
+    const char *module = action == DELETE || action == KEEP ? NULL : options.module;
+    if (action == KEEP) {
+        dropin_offer_daemon();
+    }
     if (!load(module, &p11) || !start(p11, module == NULL)) {
         return 1;
     }

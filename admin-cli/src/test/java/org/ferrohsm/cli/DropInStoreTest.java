@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.ferrohsm.cli.Operator.Outcome;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.config.DropInStore;
 import org.ferrohsm.core.governance.ApproverFiles;
 import org.ferrohsm.sandbox.Wasm;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,15 +34,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DropInStoreTest extends LineTest {
     private static final String SO = " --so-pin env:SO_PIN";
 
+    private Path subfolder;
+
     @BeforeEach
     void makeDropInToken() throws IOException {
         Files.createDirectory(folder.resolve("tokens"));
         useDropIn();
-        operator.hasToken("test");
+        run(ExitCode.OK, "token init --label test --pin env:PIN" + SO);
+        subfolder = new DropInStore(folder.resolve("tokens")).tokens().get(0);
     }
 
     private Path inStore(String name) {
-        return folder.resolve("tokens/ferrohsm-softhsm2").resolve(name);
+        return subfolder.resolve(name);
     }
 
     private void write(String name, String text) throws IOException {
@@ -166,13 +170,15 @@ class DropInStoreTest extends LineTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "store.db", "store.db-rev", "seal.key", "anchors", "anchors/seen"})
+    @ValueSource(strings = {"ferrohsm.token", "seal.key", "anchors", "anchors/seen"})
     void a_symbolic_link_is_refused(String name) throws IOException {
         write("anchors/seen", "");
         Path link = inStore(name);
         Files.createSymbolicLink(link, Files.move(link, folder.resolve("elsewhere")));
         assertContains(doctor(), "cannot use the link " + link);
-        follow(refused("token list", "the link " + link));
+        refused("token list", "the link " + link);
+        Files.delete(link);
+        Files.move(folder.resolve("elsewhere"), link);
         assertEquals(
                 List.of("test"), run(ExitCode.OK, "token list --json").json().findValuesAsText("label"));
     }
@@ -187,8 +193,10 @@ class DropInStoreTest extends LineTest {
     }
 
     @Test
-    void a_rollback_journal_is_refused() throws IOException {
-        write("store.db-journal", "");
-        refused("token list", "the file " + inStore("store.db-journal"));
+    void a_rollback_journal_in_a_folder_of_release_1_1_0_is_refused() throws IOException {
+        Path journal =
+                Files.createDirectories(folder.resolve("old/ferrohsm-softhsm2")).resolve("store.db-journal");
+        Files.createFile(journal);
+        refused("token list --store softhsm2:%old", "the file " + journal);
     }
 }

@@ -3,18 +3,28 @@
 package org.ferrohsm.embedded;
 
 import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.session.Application;
 
 /** One application of a core that others in this process may use too. */
 final class LocalApplication {
     private final HsmRuntime runtime;
     private final Application core;
-    private volatile boolean open = true;
 
     /** Takes over one use of {@code runtime}. */
     LocalApplication(HsmRuntime runtime, String name) {
+        this(runtime, runtime.newApplication(name));
+    }
+
+    /** For an application that its maker ends. */
+    LocalApplication(HsmRuntime runtime, Application core) {
         this.runtime = runtime;
-        this.core = runtime.newApplication(name);
+        this.core = core;
+    }
+
+    /** Opens a read-write session. */
+    LocalSession open(long slot) {
+        return new LocalSession(this, runtime.sessions().open(core, slot, Ckf.CKF_SERIAL_SESSION | Ckf.CKF_RW_SESSION));
     }
 
     HsmRuntime runtime() {
@@ -26,11 +36,10 @@ final class LocalApplication {
     }
 
     boolean isOpen() {
-        return open;
+        return !core.isClosed();
     }
 
     void close() {
-        open = false;
         try {
             runtime.closeApplication(core);
         } finally {

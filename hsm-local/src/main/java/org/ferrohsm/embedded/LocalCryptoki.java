@@ -12,7 +12,7 @@ import org.ferrohsm.core.admin.local.LocalAdministration;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.call.TokenInfo;
-import org.ferrohsm.core.ck.Ckf;
+import org.ferrohsm.core.config.DropInStore;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.platform.Interrupts;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 /** An application of the core in this process. */
 public final class LocalCryptoki implements Cryptoki {
     private static final String SQL = "java.sql";
-    private static final long SESSION_FLAGS = Ckf.CKF_SERIAL_SESSION | Ckf.CKF_RW_SESSION;
 
     private final HsmConfig config;
     private final String applicationName;
@@ -30,6 +29,13 @@ public final class LocalCryptoki implements Cryptoki {
     public LocalCryptoki(HsmConfig config, String applicationName) {
         this.config = config;
         this.applicationName = applicationName;
+    }
+
+    /** The same for any configuration: a token folder of the drop-in has a store for each token. */
+    public static Cryptoki of(HsmConfig config, String applicationName) {
+        return config.values().dropIn().filter(DropInStore::hasSubfolders).isPresent()
+                ? new FolderCryptoki(config, applicationName)
+                : new LocalCryptoki(config, applicationName);
     }
 
     @Override
@@ -64,8 +70,7 @@ public final class LocalCryptoki implements Cryptoki {
 
     @Override
     public Session open(long slot) {
-        LocalApplication current = application();
-        return new LocalSession(current, current.runtime().sessions().open(current.core(), slot, SESSION_FLAGS));
+        return application().open(slot);
     }
 
     @Override

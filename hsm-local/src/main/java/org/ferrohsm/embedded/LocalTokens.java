@@ -13,6 +13,6 @@ public final class LocalTokens implements EmbeddedTokens {
     @Override
     public Supplier<Cryptoki> applications(ConfigValues values, String name) {
         HsmConfig config = HsmConfig.of(values);
-        return () -> new LocalCryptoki(config, name);
+        return () -> LocalCryptoki.of(config, name);
     }
 }

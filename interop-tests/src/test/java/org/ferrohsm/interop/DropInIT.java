@@ -86,38 +86,34 @@ class DropInIT {
         runSuite(home, "second", DROP_IN.resolve("softhsm2-util")).succeeded();
         first.get().succeeded();
 
-        for (String tokens : List.of("first/tokens", "first/copy", "second/tokens", "second/copy")) {
-            HsmConfig store = HsmConfig.load(Map.of(
-                    "FERROHSM_STORE",
-                    "sqlite:" + suites.toRealPath().resolve(tokens).resolve("ferrohsm-softhsm2/store.db")));
-            while (!new PrivateDaemons().of(store).isEmpty()) {
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
-            }
-        }
+        awaitDaemons();
         assertTrue(before.equals(contents(folder)), "the user's files have changed");
         assertEquals(
                 List.of(suites.resolve("first/tokens")),
                 List.copyOf(contents(suites.resolve("first/tokens")).keySet()));
     }
 
+    /** Every program of the drop-in has ended, so no daemon may stay. */
+    private void awaitDaemons() {
+        HsmConfig store = HsmConfig.load(Map.of("FERROHSM_STORE", "softhsm2:" + suites));
+        while (!new PrivateDaemons().of(store).isEmpty()) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+        }
+    }
+
     @Test
-    void the_drop_in_follows_no_link_in_a_token_folder_and_says_why() throws IOException {
-        Path elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
-        // The refusal names this folder four times, and must reach the program although it is long.
-        Path tokens = Files.createDirectory(suites.resolve("tokens".repeat(20)));
-        Files.createSymbolicLink(tokens.resolve("ferrohsm-softhsm2"), elsewhere);
-        Path conf = Files.writeString(folder.resolve("softhsm2.conf"), "directories.tokendir = " + tokens + "\n");
-        new Home(folder)
-                .with("SOFTHSM2_CONF", conf.toString())
-                .with("FERROHSM_DEBUG", "1")
-                .run(
-                        "sh",
-                        "-c",
-                        "$0 --init-token --free --label a --so-pin 5678 --pin 1234",
-                        DROP_IN + "/softhsm2-util")
-                .failed()
-                .says("the drop-in's store cannot use the link");
-        assertEquals(List.of(elsewhere), List.copyOf(contents(elsewhere).keySet()));
+    @Timeout(600)
+    void tokens_are_subfolders_that_can_be_copied_merged_and_removed_also_those_that_release_1_1_0_wrote() {
+        Programs.run(
+                        suites,
+                        new Home(folder).environment(),
+                        List.of(
+                                "bash",
+                                SUITE.resolveSibling("softhsm2-folders.sh").toString(),
+                                Product.built().root().toString(),
+                                SUITE.resolveSibling("released/1.1.0/dropin.zip")
+                                        .toString()))
+                .succeeded();
     }
 
     @ParameterizedTest

@@ -112,6 +112,11 @@ public final class WireReader {
         return Integer.toUnsignedLong(u32());
     }
 
+    /** What {@link #ulong} would return, without taking it; 0 if the message is too short. */
+    public long peekUlong() {
+        return end - at < Long.BYTES ? 0 : buffer.getLong(at);
+    }
+
     /** {@code u}. */
     public long ulong() {
         need(8);

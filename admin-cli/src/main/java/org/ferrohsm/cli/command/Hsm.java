@@ -61,7 +61,7 @@ public final class Hsm implements AutoCloseable {
     /** Opens the store in this process. */
     public static Hsm open(HsmConfig config) {
         try {
-            return new Hsm(new LocalCryptoki(config, actor()));
+            return new Hsm(LocalCryptoki.of(config, actor()));
         } catch (HsmException e) {
             throw openFailure(e);
         }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.FindingOperations.Finding;
 import org.ferrohsm.core.config.ConfigValues;
@@ -40,26 +41,49 @@ public final class DropInFindings {
                 CHECK,
                 "this is the drop-in's store: its PINs never lock, and its tokens protect no key from its PIN",
                 "use it only for tests"));
-        store.unread()
-                .forEach(path -> findings.add(Findings.warning(
-                        CHECK,
-                        "the drop-in does not read " + path + ", because other users can write to a token folder",
-                        "remove it if nothing needs it, or " + store.ordinaryUse())));
+        List<Path> tokens = store.isWhole() ? store.tokens() : List.of(store.folder());
+        for (Path token : tokens) {
+            findings.add(Findings.ok(
+                    CHECK,
+                    "a token is in " + token
+                            + (Files.isWritable(token.resolve(DropInStore.TOKEN_FILE)) ? "" : ", which is read-only")));
+        }
+        Stream.concat(Stream.of(store), tokens.stream().map(DropInStore::ofToken))
+                .flatMap(each -> each.unread().stream()
+                        .map(path -> Findings.warning(
+                                CHECK,
+                                "the drop-in does not read " + path
+                                        + ", because other users can write to a token folder",
+                                "remove it if nothing needs it, or " + each.ordinaryUse())))
+                .distinct()
+                .forEach(findings::add);
         try (Stream<Path> folders = Files.list(store.tokenFolder())) {
-            folders.filter(folder -> !folder.equals(store.folder()) && isToken(folder))
-                    .sorted()
-                    .forEach(folder -> findings.add(Findings.warning(
-                            CHECK,
-                            folder + " is a token of SoftHSM2, which the drop-in does not show",
-                            "to copy it, run ferrohsm import softhsm " + ShellCommand.quote(folder) + " --store "
-                                    + ShellCommand.quote(store.url()))));
+            folders.sorted().forEach(folder -> ofOther(store, folder).ifPresent(findings::add));
         } catch (IOException e) {
             findings.add(Findings.error(CHECK, "cannot read " + store.tokenFolder(), "check its permissions"));
         }
         return findings;
     }
 
-    private static boolean isToken(Path folder) {
-        return Files.exists(folder.resolve("token.object")) || Files.exists(folder.resolve("sqlite3.db"));
+    /** What there is to say about a subfolder that is not one token of the drop-in. */
+    private static Optional<Finding> ofOther(DropInStore store, Path folder) {
+        String name = String.valueOf(folder.getFileName());
+        if (name.startsWith(DropInStore.OLD_FOLDER + ".old-")) {
+            return Optional.of(Findings.warning(
+                    CHECK,
+                    folder + " has the tokens as they were before their migration, also keys that were deleted since",
+                    "remove it unless you need to go back to release 1.1.0"));
+        }
+        boolean isSoftHsms = Files.exists(folder.resolve("token.object")) || Files.exists(folder.resolve("sqlite3.db"));
+        if (!isSoftHsms
+                || name.equals(DropInStore.OLD_FOLDER)
+                || Files.exists(folder.resolve(DropInStore.TOKEN_FILE))) {
+            return Optional.empty();
+        }
+        return Optional.of(Findings.warning(
+                CHECK,
+                folder + " is a token of SoftHSM2, which the drop-in does not show",
+                "to copy it, run ferrohsm import softhsm " + ShellCommand.quote(folder) + " --store "
+                        + ShellCommand.quote(store.url())));
     }
 }

@@ -67,9 +67,12 @@ public final class StoreFiles {
     public List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
 
-        if (config.isStoreRemote()) {
+        if (config.isDropIn()) {
+            // Its files are meant to be shared and copied.
+            return findings;
+        } else if (config.isStoreRemote()) {
             findings.addAll(connection());
-        } else if (!config.store().startsWith(SQLITE)) {
+        } else if (config.values().isStoreInMemory()) {
             findings.add(Findings.warning(
                     "store",
                     config.store() + " disappears when its process ends",
@@ -127,7 +130,7 @@ public final class StoreFiles {
     }
 
     private Path database() {
-        return Path.of(config.store().substring(SQLITE.length()));
+        return Path.of(config.store().substring(config.store().indexOf(':') + 1));
     }
 
     private static Optional<Finding> volume(Path file) {

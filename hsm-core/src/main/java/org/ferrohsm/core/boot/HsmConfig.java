@@ -23,6 +23,7 @@ import org.ferrohsm.core.anchor.AnchorSettings;
 import org.ferrohsm.core.anchor.Anchors;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.config.ConfigValues;
+import org.ferrohsm.core.config.DropInStore;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.http.Proxies;
 import org.ferrohsm.core.profile.GcmIv;
@@ -97,6 +98,21 @@ public final class HsmConfig {
         // Never created: it only tells one such store from another.
         Path folder = Path.of(System.getProperty("java.io.tmpdir"), "ferrohsm-" + UUID.randomUUID());
         return of(ConfigValues.only(Map.of(ConfigKey.STORE, "memory:"), folder)).withPinCost(PinCost.CHEAPEST);
+    }
+
+    /** A store in memory with the settings of the drop-in's tokens. Its free slot stands for that of every token folder. */
+    public static HsmConfig ofFreeSlot() {
+        HsmConfig scratch = scratch();
+        return scratch.with(scratch.values.with(DropInStore.settings(scratch.store())));
+    }
+
+    /** This process's configuration for a store of the drop-in. */
+    public HsmConfig forDropIn(DropInStore store) {
+        return with(ConfigValues.of(store));
+    }
+
+    private HsmConfig with(ConfigValues other) {
+        return new HsmConfig(other, fixedPinCost, secrets, failures, surroundings);
     }
 
     /** The file that was read, or null if there was none. */

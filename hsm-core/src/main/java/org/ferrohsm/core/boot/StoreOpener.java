@@ -9,6 +9,7 @@ import java.util.function.LongSupplier;
 import org.ferrohsm.audit.record.Actor;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.core.config.DropInStore;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.seal.RootKey;
@@ -85,6 +86,10 @@ final class StoreOpener {
     }
 
     static TokenStore openAny(HsmConfig config, Clock clock, LongSupplier nanos) {
+        Optional<DropInStore> dropIn = config.values().dropIn();
+        if (dropIn.isPresent() && config.store().equals(dropIn.get().url())) {
+            throw dropIn.get().needsOneToken();
+        }
         try {
             return config.isStoreRemote()
                     ? config.surroundings()

@@ -49,6 +49,14 @@ public record TokenRemoval(Governance governance) {
         });
     }
 
+    /** Removes a token without its quorum, from a copy of a store whose other copy keeps it. */
+    public void removeFromCopy(TokenDescription token, Requester requester) {
+        governance.store().write(tx -> {
+            erase(tx, token, requester);
+            return true;
+        });
+    }
+
     private void erase(StoreWriter tx, TokenDescription token, Requester requester) {
         governance.slots().remove(tx, token);
         // Spending an approval records the token's state, so only this last record tells verifiers that it has none.

@@ -4,6 +4,7 @@ package org.ferrohsm.core.seal;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.Channels;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -11,12 +12,15 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.Objects;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.text.ShellCommand;
 import org.ferrohsm.platform.Access;
 import org.ferrohsm.platform.Durable;
+import org.ferrohsm.platform.Host;
+import org.ferrohsm.platform.OpenFolder;
 import org.ferrohsm.platform.PrivateFiles;
 
 /** The seal key in a file that only its owner can read; {@link SealKeyText} is its content. */
@@ -63,8 +67,8 @@ public final class SealKeyFile implements SealKeySource {
             return read();
         } catch (NoSuchFileException e) {
             throw Fault.GENERAL_ERROR.because(
-                    "there is no seal key at " + file + ": restore it from your backup, or set " + setting
-                            + " to its path",
+                    "there is no seal key at " + file + ": restore it from your backup"
+                            + (isShared ? "" : ", or set " + setting + " to its path"),
                     e);
         } catch (IOException e) {
             throw unreadable(e);
@@ -89,6 +93,11 @@ public final class SealKeyFile implements SealKeySource {
     }
 
     private SealKey read() throws IOException {
+        if (isShared && Host.isLinux()) {
+            try (OpenFolder folder = OpenFolder.open(Objects.requireNonNull(file.getParent()))) {
+                return parse(Channels.newInputStream(folder.open(String.valueOf(file.getFileName()), false)));
+            }
+        }
         if (!Files.readAttributes(file, BasicFileAttributes.class).isRegularFile()) {
             throw Fault.GENERAL_ERROR.because("the seal key " + file + " is not a regular file: check " + setting);
         }
@@ -98,8 +107,12 @@ public final class SealKeyFile implements SealKeySource {
                     + access.description() + "): if nobody has read it, run "
                     + access.remedy(Access.Limit.PRIVATE, ShellCommand.quote(file)));
         }
+        return parse(Files.newInputStream(file));
+    }
+
+    private SealKey parse(InputStream in) throws IOException {
         byte[] text;
-        try (InputStream in = Files.newInputStream(file)) {
+        try (in) {
             text = in.readNBytes(2 * SealKeyText.LENGTH);
         }
         try {

@@ -46,6 +46,14 @@ public record TokenDeletion(Slots slots, TokenAdmin admin, TokenRemoval removal,
         remove(application, unused(application, slot));
     }
 
+    /** Splits a drop-in's store of release 1.1.0: each token gets a copy of it, from which this removes the others. No interface leads here. */
+    public void keepOnly(Application application, long slot) {
+        slots.tokens()
+                .filter(token -> token.slot() != slot)
+                .toList()
+                .forEach(token -> removal.removeFromCopy(token, Gate.requester(application)));
+    }
+
     /** For the SO of a token that was created for a change that has been refused. Returns whether it is gone. */
     public boolean deleteIfEmpty(Session session) {
         if (session.access().role() != Role.SO) {

@@ -174,6 +174,10 @@ public final class Application {
         return session;
     }
 
+    public boolean hasSession(long handle) {
+        return sessions.containsKey(handle) || aliases.containsKey(handle);
+    }
+
     /** The session for which the program has chosen this handle. */
     public Optional<Session> aliased(long handle) {
         return Optional.ofNullable(aliases.get(handle));

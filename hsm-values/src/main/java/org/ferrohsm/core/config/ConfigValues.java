@@ -70,7 +70,7 @@ public final class ConfigValues {
         Optional<DropInStore> dropIn = DropInStore.named(
                 overrides.getOrDefault(ConfigKey.STORE.key(), environment.getOrDefault("FERROHSM_STORE", "")));
         if (dropIn.isPresent()) {
-            return only(dropIn.get().settings(), dropIn.get().folder(), dropIn.get());
+            return of(dropIn.get());
         }
         Folders folders = Folders.of(environment, System.getProperty("user.home"));
         Places places = new Places(folders);
@@ -113,6 +113,11 @@ public final class ConfigValues {
     /** These settings alone: no file and no variable is read, and every default path is in {@code folder}. */
     public static ConfigValues only(Map<ConfigKey, String> settings, Path folder) {
         return only(settings, folder, null);
+    }
+
+    /** The settings of a drop-in's store. */
+    public static ConfigValues of(DropInStore store) {
+        return only(store.settings(), store.folder(), store);
     }
 
     private static ConfigValues only(Map<ConfigKey, String> settings, Path folder, @Nullable DropInStore dropIn) {

@@ -6,6 +6,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ record DropInFiles(DropInStore store) {
                 throw store.refusal("the link " + Printable.line(path.toString()), "Replace it with a copy");
             }
             // Our stores never have a rollback journal. SQLite would replay one, and it can name another file.
-            if (found.isOther() || path.equals(Path.of(store.database() + "-journal"))) {
+            if (found.isOther() || path.equals(store.folder().resolve(DropInStore.OLD_FILE + "-journal"))) {
                 throw store.refusal("the file " + Printable.line(path.toString()), "Remove it");
             }
             // No other subfolder is read, and some are private to the user who has made them.
@@ -46,8 +47,8 @@ record DropInFiles(DropInStore store) {
                     check(file);
                 }
             }
-        } catch (NoSuchFileException e) {
-            // Other processes create and delete files here all the time.
+        } catch (NoSuchFileException | AccessDeniedException e) {
+            // Other processes create and delete files here all the time, and what this user cannot see leads nowhere.
         }
     }
 

@@ -5,6 +5,7 @@ package org.ferrohsm.bridge.handler;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.ferrohsm.core.admin.Administration;
+import org.ferrohsm.core.boot.FolderApplication;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.session.Application;
 
@@ -21,6 +22,11 @@ public interface Attachment {
 
     /** The operations of a daemon that is still sealed, and has neither a runtime nor an application; otherwise empty. */
     default Optional<Administration> whileSealed() {
+        return Optional.empty();
+    }
+
+    /** Present if the tokens are in several stores. {@link #runtime} and {@link #application} are then those of the free slot. */
+    default Optional<FolderApplication> folder() {
         return Optional.empty();
     }
 

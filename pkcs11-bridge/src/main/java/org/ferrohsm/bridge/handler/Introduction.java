@@ -17,6 +17,7 @@ import org.ferrohsm.core.fault.Fault;
  * @param resumes the move of a network client whose application it wants to go on with, or 0
  * @param isCommand whether it is {@code ferrohsm}, which would otherwise open the store itself
  * @param takesNotices whether it knows C_Notice
+ * @param folder the token folder of the drop-in for SoftHSM2: its device, its inode and its path
  */
 public record Introduction(
         String application,
@@ -25,7 +26,8 @@ public record Introduction(
         CallerSettings settings,
         long resumes,
         boolean isCommand,
-        boolean takesNotices) {
+        boolean takesNotices,
+        String folder) {
     private static final String OURS = "ferrohsm=";
     private static final int LONGEST_NAME = 128;
     private static final int LONGEST_INSTANCE = 64;
@@ -49,7 +51,8 @@ public record Introduction(
                 CallerSettings.ofLines(ours),
                 move(valueOf("resume=", ours)),
                 valueOf("command=", ours).equals("1"),
-                valueOf("notices=", ours).equals("1"));
+                valueOf("notices=", ours).equals("1"),
+                valueOf("folder=", ours));
     }
 
     /** The name that the audit records give to the program. */

@@ -9,8 +9,10 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.ferrohsm.core.admin.Administration;
+import org.ferrohsm.core.admin.local.FolderAdministration;
 import org.ferrohsm.core.admin.local.LocalAdministration;
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.boot.FolderApplication;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.call.OperationKind;
 import org.ferrohsm.core.fault.Fault;
@@ -54,6 +56,9 @@ public final class Library {
 
     /** Whether the running call may wait for approval. Only a daemon gets batches, and has one thread for each library. */
     private boolean mayWait = true;
+
+    /** The store that the running call is for, in a token folder. Only a daemon has those, and one thread for each library. */
+    private FolderApplication.@Nullable Part chosen;
 
     private volatile Consumer<String> notices = line -> {};
     private volatile boolean takesNotices;
@@ -122,6 +127,8 @@ public final class Library {
             handler.handle(this, in, out);
             return;
         }
+        // A call on a session names it first. One on a slot chooses again.
+        chooseBySession(in.peekUlong());
         HsmRuntime runtime = now.runtime();
         runtime.beginCall();
         try {
@@ -129,6 +136,38 @@ public final class Library {
         } finally {
             runtime.endCall();
         }
+    }
+
+    private void chooseBySession(long handle) {
+        chosen = running().folder().flatMap(folder -> folder.ofSession(handle)).orElse(null);
+    }
+
+    /** Says that the running call is for a slot, and returns the number that {@link #slots} and {@link #sessions} know it by. */
+    long chooseSlot(long slot) {
+        FolderApplication.Part store =
+                running().folder().map(folder -> folder.at(slot)).orElse(null);
+        chosen = store;
+        return store == null ? slot : store.slot();
+    }
+
+    /** The reverse of {@link #chooseSlot}. */
+    long shownSlot(long slot) {
+        return running().folder().map(folder -> folder.slotOf(runtime(), slot)).orElse(slot);
+    }
+
+    Optional<FolderApplication> folder() {
+        return running().folder();
+    }
+
+    private HsmRuntime runtime() {
+        Attachment now = running();
+        FolderApplication.Part store = chosen;
+        return store == null ? now.runtime() : store.runtime();
+    }
+
+    /** See {@link Application#number}. It is the same for all stores of a token folder. */
+    long applicationNumber() {
+        return running().application().number();
     }
 
     /** Runs calls that return at once if they need approval, because the client's other threads may be waiting for their answer. */
@@ -147,12 +186,12 @@ public final class Library {
 
     /** The store's revision, or {@link Revisions#NONE} without an open store. */
     public long revision() {
-        return hasApplication() ? running().runtime().revisions().current() : Revisions.NONE;
+        return hasOneStore() ? runtime().revisions().current() : Revisions.NONE;
     }
 
     /** The file that announces the store's commits, once C_Initialize has succeeded with an open store. */
     public Optional<Path> bell() {
-        return hasApplication() ? running().runtime().revisions().bell() : Optional.empty();
+        return hasOneStore() ? runtime().revisions().bell() : Optional.empty();
     }
 
     /** The operations that run in a session, as C_SessionCancel names them; all ones if there is no such session. */
@@ -161,6 +200,7 @@ public final class Library {
             return -1;
         }
         try {
+            chooseBySession(handle);
             Session session = application().session(handle);
             long flags = 0;
             synchronized (session) {
@@ -271,7 +311,9 @@ public final class Library {
     }
 
     Application application() {
-        return running().application();
+        Application own = running().application();
+        FolderApplication.Part store = chosen;
+        return store == null ? own : store.application();
     }
 
     /**
@@ -280,11 +322,11 @@ public final class Library {
      * @throws HsmException SESSION_HANDLE_INVALID
      */
     Session session(long handle) {
-        Attachment now = running();
+        chooseBySession(handle);
         if (reporter != null) {
             reporter.named(handle);
         }
-        Session session = now.runtime().sessions().require(now.application(), handle);
+        Session session = sessions().require(application(), handle);
         if (session.application().quota().isLimited()) {
             unmeasured = session;
         }
@@ -302,6 +344,7 @@ public final class Library {
     Administration administration() {
         Attachment now = running();
         return now.whileSealed()
+                .or(() -> now.folder().map(folder -> new FolderAdministration(folder).operations()))
                 .orElseGet(() -> new LocalAdministration(now.runtime(), now.application()).operations());
     }
 
@@ -310,40 +353,44 @@ public final class Library {
         return now != null && now.whileSealed().isEmpty();
     }
 
+    private boolean hasOneStore() {
+        return hasApplication() && folder().isEmpty();
+    }
+
     SlotService slots() {
-        return running().runtime().slots().seenBy(application().caller());
+        return runtime().slots().seenBy(application().caller());
     }
 
     SessionService sessions() {
-        return running().runtime().sessions();
+        return runtime().sessions();
     }
 
     ObjectService objects() {
-        return running().runtime().objects();
+        return runtime().objects();
     }
 
     KeyService keys() {
-        return running().runtime().keys();
+        return runtime().keys();
     }
 
     OperationStateService states() {
-        return running().runtime().states();
+        return runtime().states();
     }
 
     MessageService messages() {
-        return running().runtime().messages();
+        return runtime().messages();
     }
 
     MessageSigningService messageSigning() {
-        return running().runtime().messageSigning();
+        return runtime().messageSigning();
     }
 
     AwaitedCalls awaited() {
-        return running().runtime().awaited();
+        return runtime().awaited();
     }
 
     SavedCalls saved() {
-        return running().runtime().saved();
+        return runtime().saved();
     }
 
     /** Whether nobody awaits the answer of the running call any more. */
@@ -353,7 +400,7 @@ public final class Library {
     }
 
     CryptoService crypto() {
-        return running().runtime().crypto();
+        return runtime().crypto();
     }
 
     private Attachment running() {

@@ -67,7 +67,7 @@ public enum Prefetch {
                 case HANDLES -> handles(library.session(session), subject, out);
                 case ATTRIBUTES -> attributes(library, library.session(session), subject, out);
                 case RANDOM -> random(library, library.session(session), out);
-                case MECHANISMS -> mechanisms(library, subject, out);
+                case MECHANISMS -> mechanisms(library, library.chooseSlot(subject), out);
                 case APPLICATION -> application(library, out);
             }
         } catch (RuntimeException e) {
@@ -143,7 +143,7 @@ public enum Prefetch {
     /** A limited user's next session may be refused for its memory. */
     private static void application(Library library, WireWriter out) {
         if (!library.application().quota().isLimited()) {
-            out.ulong(library.application().number());
+            out.ulong(library.applicationNumber());
         }
     }
 }

@@ -55,6 +55,7 @@ final class SessionCalls {
         long slot = in.ulong();
         long flags = in.ulong();
         in.end();
+        slot = library.chooseSlot(slot);
         Session session = library.sessions().open(library.application(), slot, flags);
         library.awaited().prepare(session);
         out.ulong(session.handle());
@@ -66,8 +67,9 @@ final class SessionCalls {
         long handle = in.ulong();
         long promisedBy = in.ulong();
         in.end();
+        slot = library.chooseSlot(slot);
         Application application = library.application();
-        if (promisedBy != 0 && promisedBy != application.number()) {
+        if (promisedBy != 0 && promisedBy != library.applicationNumber()) {
             throw Fault.SESSION_HANDLE_INVALID.because("the session was opened before the daemon was restarted");
         }
         if (library.resumption().claimsSession(handle)) {
@@ -90,6 +92,7 @@ final class SessionCalls {
     private static void closeAll(Library library, WireReader in, WireWriter out) {
         long slot = in.ulong();
         in.end();
+        slot = library.chooseSlot(slot);
         library.sessions().closeAll(library.application(), slot);
     }
 
@@ -97,7 +100,7 @@ final class SessionCalls {
         long session = in.ulong();
         in.end();
         SessionInfo info = library.sessions().info(library.session(session));
-        out.ulong(info.slot());
+        out.ulong(library.shownSlot(info.slot()));
         out.ulong(info.state());
         out.ulong(info.flags());
         out.ulong(info.deviceError());

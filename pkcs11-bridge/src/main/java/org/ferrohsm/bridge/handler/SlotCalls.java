@@ -3,6 +3,7 @@
 package org.ferrohsm.bridge.handler;
 
 import java.util.Map;
+import org.ferrohsm.core.boot.FolderApplication;
 import org.ferrohsm.core.call.MechanismInfo;
 import org.ferrohsm.core.call.SlotInfo;
 import org.ferrohsm.core.call.TokenInfo;
@@ -32,7 +33,11 @@ final class SlotCalls {
         in.flag();
         int room = in.places();
         in.end();
-        long[] present = library.slots().listedSlotIds(library.application().settings());
+        long[] present = library.folder()
+                .map(folder ->
+                        folder.slots().stream().mapToLong(Long::longValue).toArray())
+                .orElseGet(() ->
+                        library.slots().listedSlotIds(library.application().settings()));
         if (room == 0) {
             library.application().fixSlots(present);
         }
@@ -42,6 +47,7 @@ final class SlotCalls {
     private static void slotInfo(Library library, WireReader in, WireWriter out) {
         long slot = in.ulong();
         in.end();
+        slot = library.chooseSlot(slot);
         SlotInfo info = library.slots().slotInfo(slot);
         out.padded(info.description(), 64);
         out.padded(info.manufacturer(), 32);
@@ -53,6 +59,7 @@ final class SlotCalls {
     private static void tokenInfo(Library library, WireReader in, WireWriter out) {
         long slot = in.ulong();
         in.end();
+        slot = library.chooseSlot(slot);
         TokenInfo info = library.slots().tokenInfo(library.application(), slot);
         out.padded(info.label(), 32);
         out.padded(info.manufacturer(), 32);
@@ -78,6 +85,7 @@ final class SlotCalls {
         long slot = in.ulong();
         int room = in.places();
         in.end();
+        slot = library.chooseSlot(slot);
         out.ulongs(library.slots().mechanisms(slot), room);
     }
 
@@ -85,6 +93,7 @@ final class SlotCalls {
         long slot = in.ulong();
         long type = in.ulong();
         in.end();
+        slot = library.chooseSlot(slot);
         MechanismInfo info = library.slots().mechanismInfo(slot, type);
         out.ulong(info.minKeySize());
         out.ulong(info.maxKeySize());
@@ -96,6 +105,12 @@ final class SlotCalls {
         try (SecretBytes pin = in.pin()) {
             String label = in.text();
             in.end();
+            FolderApplication folder = library.folder().orElse(null);
+            if (folder != null && folder.isFree(slot)) {
+                folder.create(made -> made.runtime().slots().initToken(made.application(), made.slot(), pin, label));
+                return;
+            }
+            slot = library.chooseSlot(slot);
             library.slots().initToken(library.application(), slot, pin, label);
         }
     }

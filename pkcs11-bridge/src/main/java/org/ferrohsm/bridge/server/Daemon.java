@@ -31,6 +31,7 @@ import org.ferrohsm.core.boot.HsmHost;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.boot.JarDigests;
 import org.ferrohsm.core.boot.SealMonitor;
+import org.ferrohsm.core.config.DropInStore;
 import org.ferrohsm.core.config.IneffectiveSetting;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.seal.RememberedPins;
@@ -168,11 +169,12 @@ public final class Daemon {
     private void serve() throws IOException {
         Preload.start();
         List<String> refused = libc == null ? List.of() : new Hardening(libc).apply();
-        HsmConfig config = HsmConfig.load(environment).withFailureLog(failures);
+        HsmConfig config =
+                (isForFolders() ? HsmConfig.ofFreeSlot() : HsmConfig.load(environment)).withFailureLog(failures);
         if (privateSocket == null) {
             requireIntactJars();
         } else {
-            log.copyTracesTo(new TraceFiles(privateSocket, config.store()));
+            log.copyTracesTo(new TraceFiles(privateSocket, isForFolders() ? DropInStore.SCHEME : config.store()));
         }
         CountDownLatch closed = new CountDownLatch(1);
         PrivateDaemon privateDaemon = null;
@@ -185,7 +187,7 @@ public final class Daemon {
             host.whenOpen(runtime -> runtime.auditLog().onStop(log::say));
             if (privateSocket != null) {
                 String starter = environment.getOrDefault("FERROHSM_STARTED_BY", "its user");
-                privateDaemon = new PrivateDaemon(privateSocket, config, starter, log);
+                privateDaemon = new PrivateDaemon(privateSocket, config, isForFolders(), starter, log);
                 servePrivately(privateDaemon, host, listener);
                 return;
             }
@@ -214,6 +216,11 @@ public final class Daemon {
             }
             closed.countDown();
         }
+    }
+
+    /** Whether the drop-in for SoftHSM2 has started it, for all token folders of its user. */
+    private boolean isForFolders() {
+        return privateSocket != null && DropInStore.SCHEME.equals(environment.get("FERROHSM_STORE"));
     }
 
     private Connection.Surroundings surroundings(HsmHost host, ApplicationListener listener, DaemonSettings settings) {
@@ -266,7 +273,7 @@ public final class Daemon {
     private void servePrivately(PrivateDaemon privateDaemon, HsmHost host, Listener listener) {
         DaemonSettings settings = host.config().privateDaemon();
         Accounts accounts = new Accounts(libc);
-        PrivateStore store = new PrivateStore(host);
+        PrivateStore store = new PrivateStore(host, isForFolders() ? new FolderApplications() : null);
         Connection.Surroundings around = surroundings(host, store, settings);
         Server server = new Server(listener, accounts, settings, around, privateDaemon::isCurrent, ClientStream::peer);
         rememberPins(host, store);

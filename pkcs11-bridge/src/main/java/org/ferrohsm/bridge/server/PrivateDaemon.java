@@ -53,18 +53,17 @@ final class PrivateDaemon {
     private final Object ownLog;
 
     private final String configuration;
-    /** The store's file if it is a drop-in's, else null. */
-    private final @Nullable Path dropInStore;
 
     private String published = "";
     private boolean current = true;
 
     /** Marks the daemon as ready. Call it once the store is open. */
-    PrivateDaemon(Path socket, HsmConfig config, String starter, ServerLog log) throws IOException {
+    PrivateDaemon(Path socket, HsmConfig config, boolean isForFolders, String starter, ServerLog log)
+            throws IOException {
         this.socket = socket;
-        this.linger = config.storeFile().isPresent() ? config.daemon().lingerSeconds() : MEMORY_SECONDS;
+        this.linger =
+                config.storeFile().isPresent() || isForFolders ? config.daemon().lingerSeconds() : MEMORY_SECONDS;
         this.log = log;
-        this.dropInStore = config.storeFile().filter(file -> config.isDropIn()).orElse(null);
         this.configuration = Objects.toString(config.file(), "");
         String classPath = System.getProperty("java.class.path", "");
         Path classes = Path.of(classPath.substring(classPath.lastIndexOf(File.pathSeparatorChar) + 1));
@@ -115,8 +114,7 @@ final class PrivateDaemon {
                         store.reviewPins();
                         // Most programs come and go between two polls.
                         boolean called = server.pollCalled();
-                        // SoftHSM2's programs may drop their privileges, and then cannot start the daemon again.
-                        boolean needed = store.isNeeded(dropInStore != null && isCurrent()) || server.hasGuests();
+                        boolean needed = store.isNeeded() || server.hasGuests();
                         served |= called;
                         if (called || needed) {
                             since = uptime();
@@ -127,20 +125,11 @@ final class PrivateDaemon {
                                 needed ? 0 : (long) Math.ceil(since + idleTimeout(server, served))));
                     }
                     removeSocket();
-                    haltIfReset();
                     listener.stop();
                 },
                 "watch");
         thread.setDaemon(true);
         thread.start();
-    }
-
-    /** Closing the store would write into a token folder that a suite has removed, or has made again for its next test. */
-    private void haltIfReset() {
-        if (dropInStore != null && !Objects.equals(files.get(dropInStore), identity(dropInStore))) {
-            leave();
-            Runtime.getRuntime().halt(0);
-        }
     }
 
     /** A pipe's name is taken while it has connections, so on Windows a daemon cannot give way and go on serving. */

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.ferrohsm.bridge.platform.Accounts;
 import org.ferrohsm.bridge.platform.LibC;
 import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.config.DropInStore;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.platform.Host;
 import org.ferrohsm.platform.Locations;
@@ -176,6 +177,9 @@ public final class PrivateDaemons {
 
     /** The same file may have several names, and be gone while its daemon lives. */
     private static boolean isSame(String store, HsmConfig config) {
+        if (store.equals(DropInStore.SCHEME)) {
+            return config.isDropIn();
+        }
         Optional<Path> wanted = config.storeFile();
         if (store.equals(config.store()) || wanted.isEmpty()) {
             return store.equals(config.store());

@@ -3,6 +3,7 @@
 package org.ferrohsm.bridge.server;
 
 import java.util.function.Consumer;
+import org.ferrohsm.bridge.handler.Applications;
 import org.ferrohsm.bridge.handler.Introduction;
 import org.ferrohsm.core.boot.HsmHost;
 import org.ferrohsm.core.boot.HsmRuntime;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PrivateStore implements ApplicationListener {
     private final HsmHost host;
+    private final @Nullable FolderApplications folders;
     private volatile @Nullable RememberedPins pins;
     private @Nullable Runnable atFirstProgram;
     private int users;
@@ -22,7 +24,18 @@ final class PrivateStore implements ApplicationListener {
     private boolean working;
 
     PrivateStore(HsmHost host) {
+        this(host, null);
+    }
+
+    /** With {@code folders}, the store only stands for the free slot of the drop-in's token folders. */
+    PrivateStore(HsmHost host, @Nullable FolderApplications folders) {
         this.host = host;
+        this.folders = folders;
+    }
+
+    @Override
+    public Applications around(Applications applications) {
+        return folders == null ? applications : folders.around(applications);
     }
 
     /** The PINs stay there while the store is closed. */
@@ -101,12 +114,10 @@ final class PrivateStore implements ApplicationListener {
 
     /**
      * Whether the daemon must stay. It stays for a command, which has no session while it asks for a PIN, and could not start the
-     * daemon again.
-     *
-     * @param forIdlePrograms whether it also stays for a program that has no session
+     * daemon again. Nor could a program of SoftHSM2 that has dropped its privileges.
      */
-    synchronized boolean isNeeded(boolean forIdlePrograms) {
-        return commands > 0 || (users > 0 && (forIdlePrograms || host.runtime().hasSessions()));
+    synchronized boolean isNeeded() {
+        return commands > 0 || (users > 0 && (folders != null || host.runtime().hasSessions()));
     }
 
     /** Wipes the remembered PINs that are too old and, if the store is open, those that are no longer valid. */

@@ -44,7 +44,7 @@ final class SharedApplications {
 
     /** Those of the process at the other end of a connection, which may be {@code gone}. */
     Applications of(Peer peer, Caller.Privilege privilege, Quota quota, BooleanSupplier gone) {
-        return who -> attach(peer, privilege, quota, gone, who);
+        return listener.around(who -> attach(peer, privilege, quota, gone, who));
     }
 
     private Attachment attach(

@@ -94,19 +94,20 @@ class PrivateStoreTest {
     @Test
     void a_command_keeps_the_daemon_even_without_a_session() {
         store.begins(PROGRAM);
-        assertFalse(store.isNeeded(false));
+        assertFalse(store.isNeeded());
         store.begins(COMMAND);
-        assertTrue(store.isNeeded(false));
+        assertTrue(store.isNeeded());
         store.ended(COMMAND);
-        assertFalse(store.isNeeded(false));
+        assertFalse(store.isNeeded());
     }
 
     @Test
-    void a_program_without_a_session_can_keep_the_daemon_until_it_ends() {
+    void a_program_without_a_session_keeps_the_daemon_of_the_drop_in_until_it_ends() {
+        PrivateStore store = new PrivateStore(host, new FolderApplications());
         store.begins(PROGRAM);
-        assertTrue(store.isNeeded(true));
+        assertTrue(store.isNeeded());
         store.ended(PROGRAM);
-        assertFalse(store.isNeeded(true));
+        assertFalse(store.isNeeded());
     }
 
     @Test

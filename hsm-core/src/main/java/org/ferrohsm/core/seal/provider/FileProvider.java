@@ -12,7 +12,11 @@ import org.ferrohsm.core.seal.SealProvider;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /** The seal key itself is in a file. That is never overwritten: backups and other stores may depend on it. */
-record FileProvider(Path file) implements SealProvider {
+record FileProvider(Path file, SealKeyFile key) implements SealProvider {
+    FileProvider(Path file) {
+        this(file, new SealKeyFile(file, "the seal's path"));
+    }
+
     static FileProvider of(SealConfig config, String name) {
         config.allowOnly("path");
         return new FileProvider(config.beside(config.text("path", name + ".key")));
@@ -26,14 +30,14 @@ record FileProvider(Path file) implements SealProvider {
     @Override
     public SecretBytes newKey(SecureRandom random) {
         try {
-            return new SealKeyFile(file, "the seal's path").loadOrCreate(random).bytes();
+            return key.loadOrCreate(random).bytes();
         } catch (HsmException e) {
             throw Fault.ARGUMENTS_BAD.because(String.valueOf(e.getMessage()), e);
         }
     }
 
     @Override
-    public byte[] wrap(SecretBytes key, String context) {
+    public byte[] wrap(SecretBytes secret, String context) {
         return new byte[0];
     }
 
@@ -42,6 +46,6 @@ record FileProvider(Path file) implements SealProvider {
         if (Files.notExists(file)) {
             throw Fault.DEVICE_ERROR.because("the key file " + file + " does not exist");
         }
-        return new SealKeyFile(file, "the seal's path").load().bytes();
+        return key.load().bytes();
     }
 }

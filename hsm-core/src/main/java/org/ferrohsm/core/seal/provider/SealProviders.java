@@ -61,7 +61,9 @@ public final class SealProviders {
             defaultSeal = key;
         } else {
             defaultKey = settings.isKeyFileShared() ? SealKeyFile.shared(file) : new SealKeyFile(file);
-            defaultSeal = new FileProvider(file);
+            defaultSeal = settings.isKeyFileShared()
+                    ? new FileProvider(file, SealKeyFile.shared(file))
+                    : new FileProvider(file);
         }
     }
 
