@@ -32,15 +32,15 @@ public final class ReadOnlyCopy extends SnapshotStore {
 
     @Override
     void commit(Function<Snapshot, Commit> change) {
-        Snapshot next = change.apply(committed).snapshot();
-        if (!isOnlyUse(committed, next)) {
+        Commit commit = change.apply(committed);
+        if (commit.erasesSecret() || !isOnlyUse(committed, commit.snapshot())) {
             throw new StoreException(
                     StoreException.Kind.INACCESSIBLE,
                     "The store " + location
                             + " is read-only for this user: its keys can be used, but a change needs write access",
                     null);
         }
-        committed = next;
+        committed = commit.snapshot();
     }
 
     private static boolean isOnlyUse(Snapshot from, Snapshot to) {
@@ -48,11 +48,19 @@ public final class ReadOnlyCopy extends SnapshotStore {
                 && Differences.changedKeys(from.objects(), to.objects()).isEmpty()
                 && to.audit().first() == from.audit().first()
                 && Differences.changedKeys(from.entries(), to.entries()).stream()
-                        .allMatch(scope -> Differences.changedKeys(
-                                        from.entries().getOrDefault(scope, Map.of()),
-                                        to.entries().getOrDefault(scope, Map.of()))
-                                .stream()
-                                .allMatch(name -> isOfUse(scope, name)));
+                        .allMatch(scope -> isOnlyUse(
+                                scope,
+                                from.entries().getOrDefault(scope, Map.of()),
+                                to.entries().getOrDefault(scope, Map.of())));
+    }
+
+    private static boolean isOnlyUse(UUID scope, Map<String, byte[]> from, Map<String, byte[]> to) {
+        // A login counts its try in the row of the PINs. A first PIN makes that row longer, and any other erases a
+        // secret.
+        String pins = EntryKind.PINS.entryName();
+        boolean keepsPins = from.getOrDefault(pins, new byte[0]).length == to.getOrDefault(pins, new byte[0]).length;
+        return Differences.changedKeys(from, to).stream()
+                .allMatch(name -> name.equals(pins) ? keepsPins : isOfUse(scope, name));
     }
 
     private static boolean isOfUse(UUID scope, String name) {
