@@ -20,8 +20,11 @@ esac
 [ -x "$dist/bin/ferrohsm" ] || { echo "$dist does not contain the built product: run make dist" >&2; exit 2; }
 target=$stage$prefix/lib/ferrohsm
 
+# Root runs these files, so from their first moment they are the installer's, whoever built them, and nobody else can write to them.
+umask 022
+rm -rf "$target.new"
 mkdir -p "$target.new" "$stage$prefix/bin"
-cp -a "$dist/." "$target.new/"
+cp -RP "$dist/." "$target.new/"
 rm -f "$target.new/lib/java/"*.jsa
 # The systemd unit names the command that it starts and the page that explains it.
 escaped=$(printf %s "$prefix" | sed 's/[&|\\]/\\&/g')
