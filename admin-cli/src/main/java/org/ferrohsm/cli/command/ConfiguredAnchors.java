@@ -10,6 +10,7 @@ import org.ferrohsm.core.admin.AuditOperations;
 import org.ferrohsm.core.admin.AuditOperations.AnchorPlace;
 import org.ferrohsm.core.anchor.AnchorCopies;
 import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.config.NamedCode;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ public final class ConfiguredAnchors {
     /** Those of the command's configuration and, since a daemon can have another, those of {@code audit}. */
     public static AnchorCopies of(Invocation invocation, @Nullable AuditOperations audit) {
         HsmConfig config = invocation.config();
+        NamedCode.checkAnchors(config.values());
         Map<String, AnchorPlace> places = new LinkedHashMap<>();
         config.anchorPlaces().forEach(place -> places.put(place.name(), place));
         try {

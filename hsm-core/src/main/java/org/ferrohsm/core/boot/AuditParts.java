@@ -15,6 +15,7 @@ import org.ferrohsm.audit.search.EventLog;
 import org.ferrohsm.core.anchor.Anchors;
 import org.ferrohsm.core.backup.history.HistoryWatch;
 import org.ferrohsm.core.config.ConfigKey;
+import org.ferrohsm.core.config.NamedCode;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.store.api.TokenStore;
@@ -30,6 +31,7 @@ record AuditParts(
         Duration checkpointInterval) {
 
     static AuditParts open(HsmConfig config, LayeredStore store, AuditSettings settings, Engines engines) {
+        NamedCode.checkAnchors(config.values());
         AuditLog log = AuditLog.open(store, settings, store.longestHead());
         Anchoring anchoring = new Anchoring(
                 store,

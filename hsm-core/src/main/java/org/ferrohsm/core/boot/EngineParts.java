@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.ferrohsm.core.admin.ServiceOperations.CheckResult;
 import org.ferrohsm.core.admin.StoreOperations.JarDigest;
 import org.ferrohsm.core.admin.StoreOperations.SelfTestReport;
+import org.ferrohsm.core.config.NamedCode;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.crypto.engine.Engines;
@@ -29,6 +30,7 @@ record EngineParts(Engines engines, MechanismTable mechanisms, SelfTests selfTes
             throw e;
         }
         Optional<Path> jar = config.engineJar();
+        jar.ifPresent(named -> NamedCode.check(config.values().file(), "engine.jar"));
         Engines engines = jar.isPresent() ? new Engines(new FipsModule(jar.get())) : new Engines();
         engines.errorState().onFailure(failures::note);
         MechanismTable mechanisms = Families.table(engines);

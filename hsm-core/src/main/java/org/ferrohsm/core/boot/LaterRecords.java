@@ -19,6 +19,7 @@ import org.ferrohsm.core.backup.restore.LaterChanges;
 import org.ferrohsm.core.backup.restore.PlaceReader;
 import org.ferrohsm.core.backup.restore.ScratchFolder;
 import org.ferrohsm.core.config.ConfigKey;
+import org.ferrohsm.core.config.NamedCode;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.seal.SealKeySource;
 import org.ferrohsm.crypto.engine.Engines;
@@ -40,6 +41,7 @@ public record LaterRecords(
         List<LaterRecords> all = new ArrayList<>();
         for (String word : config.values().words(ConfigKey.AUDIT_ANCHORS)) {
             try {
+                NamedCode.checkAnchors(config.values());
                 Anchors.of(List.of(word), config.anchorSettings(new Engines(), Machine.clock()))
                         .forEach(anchor -> all.add(of(anchor, log, restoredRecords)));
             } catch (HsmException e) {

@@ -18,6 +18,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.ferrohsm.core.config.NamedCode;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.seal.SealType;
@@ -37,6 +38,9 @@ public final class SealConfig {
 
     /** Looks like a space or like nothing, and is not stripped like one. */
     private static final Pattern INVISIBLE = Pattern.compile("[\\u00a0\\u2007\\u202f\\p{Cf}]");
+
+    /** The keys that name a library or a program. A TCTI can be either. */
+    private static final Set<String> CODE = Set.of("module", "tcti", "evidence-program", CredentialSource.COMMAND);
 
     private final Path file;
     private final Map<String, String> values = new TreeMap<>();
@@ -118,11 +122,14 @@ public final class SealConfig {
         if (value == null) {
             throw wrong((isEmpty() ? "is missing or empty" : "must set " + key) + ": see docs/operate/seals.md");
         }
+        if (CODE.contains(key)) {
+            NamedCode.check(file, key);
+        }
         return value;
     }
 
     String text(String key, String byDefault) {
-        return values.getOrDefault(key, byDefault);
+        return has(key) ? text(key) : byDefault;
     }
 
     /** A value that must match {@code pattern}, which {@code form} describes. */
