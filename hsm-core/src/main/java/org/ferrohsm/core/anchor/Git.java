@@ -20,7 +20,10 @@ import org.ferrohsm.audit.log.AnchorException;
 import org.ferrohsm.core.http.Endpoint;
 import org.ferrohsm.core.http.Proxies;
 import org.ferrohsm.core.remote.ForeignError;
+import org.ferrohsm.platform.Accounts;
 import org.ferrohsm.platform.Host;
+import org.ferrohsm.platform.Locations;
+import org.ferrohsm.platform.OtherAccounts;
 import org.ferrohsm.platform.PrivateFiles;
 import org.jspecify.annotations.Nullable;
 
@@ -28,9 +31,16 @@ import org.jspecify.annotations.Nullable;
 final class Git {
     static final String EMAIL = "ferrohsm@localhost";
 
-    /** How to reach servers. Other GIT_ variables, which git sets for its hooks, would select another repository. */
+    /**
+     * How to reach servers. Other GIT_ variables, which git sets for its hooks, would select another repository. With SUDO_UID,
+     * root's git would trust that user's repositories, and run their hooks.
+     */
     private static final Pattern INHERITED = Pattern.compile(
-            "(?!GIT_).*|GIT_(SSH|SSL_|PROXY_|HTTP_|ASKPASS|EXEC_PATH|CONFIG_(GLOBAL|SYSTEM|NOSYSTEM|COUNT|KEY_|VALUE_)).*");
+            "(?!GIT_|SUDO_UID$).*|GIT_(SSH|SSL_|PROXY_|HTTP_|ASKPASS|EXEC_PATH|CONFIG_(GLOBAL|SYSTEM|NOSYSTEM|COUNT|KEY_|VALUE_)).*");
+
+    /** Where git finds settings, which can name programs. sudo may have kept them from its caller. */
+    private static final List<String> SETTINGS_PLACES =
+            List.of("HOME", "XDG_CONFIG_HOME", "GIT_CONFIG_GLOBAL", "GIT_CONFIG_SYSTEM");
 
     private static final List<String> SETTINGS = List.of(
             "user.name=ferrohsm",
@@ -140,6 +150,11 @@ final class Git {
 
     void prepare(Map<String, String> environment) throws IOException {
         environment.keySet().removeIf(name -> !INHERITED.matcher(name).matches());
+        if (Accounts.isRoot()) {
+            for (String name : SETTINGS_PLACES) {
+                environment.computeIfPresent(name, (same, place) -> isRoots(place) ? place : "/dev/null");
+            }
+        }
         if (remote != null) {
             proxies.exportTo(environment);
         }
@@ -154,6 +169,12 @@ final class Git {
                     "Authorization: " + remote.authorization().get());
             environment.put("GIT_CONFIG_COUNT", Integer.toString(count + 1));
         }
+    }
+
+    private static boolean isRoots(String place) {
+        return Locations.parse(place)
+                .filter(path -> OtherAccounts.wayToChange(path).isEmpty())
+                .isPresent();
     }
 
     private static int waitFor(Process process, Duration limit)

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.FaultAssertions;
 import org.ferrohsm.core.http.Endpoint;
 import org.ferrohsm.core.http.Proxies;
+import org.ferrohsm.platform.Accounts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -212,6 +214,26 @@ class FileAndGitAnchorTest {
             }
         }
         assertEquals(2, git(folder.resolve("server"), "ls-tree", "HEAD").lines().count());
+    }
+
+    @Test
+    void roots_git_trusts_neither_the_repositories_nor_the_settings_of_sudos_caller() throws Exception {
+        assumeTrue(Accounts.isRoot());
+        Path theirs = Files.createDirectory(folder.resolve("theirs"));
+        Git git = new Git(theirs, null, Proxies.NONE);
+        git.run("init", "--quiet");
+        Files.writeString(theirs.resolve(".gitconfig"), "[safe]\ndirectory = *\n");
+        ProcessBuilder status = new ProcessBuilder("git", "-C", theirs.toString(), "status", "--short");
+        Map<String, String> environment = status.environment();
+        environment.putAll(Map.of("HOME", theirs.toString(), "GIT_CONFIG_NOSYSTEM", "1"));
+        git.prepare(environment);
+        assertEquals(theirs.toString(), environment.get("HOME"));
+        assertEquals(0, status.start().waitFor());
+
+        Accounts.give(theirs, "uid:4242");
+        environment.put("SUDO_UID", "4242");
+        git.prepare(environment);
+        assertEquals(128, status.start().waitFor());
     }
 
     @Test
