@@ -52,7 +52,7 @@ REMOTE_FILE := $(addprefix remote/,certificates filetext remotefile)
 MOVE := $(addprefix remote/,answer channel client family move nodes objects operations pool query remote replay requests search slots source state trip) $(REMOTE_FILE)
 PORTABLE := $(BATCHING) $(MOVE) bell configfile daemon daemonvariables fingerprint folder identity keeptokens places settings settingsuse stack transport vacant
 POSIX := descriptor homefolder remote/tcp stream
-TRANSPORTS := $(PORTABLE) $(POSIX) connection daemonlog embedded entryclass jvm_environment jvm_find jvm_guard jvm_options jvm_start local mailbox \
+TRANSPORTS := $(PORTABLE) $(POSIX) connection daemonlog embedded entryclass jvm_environment jvm_find jvm_guard jvm_options jvm_start local mailbox owners \
 	privatedaemon remote/tlslibrary signals socketfolder spawn surroundings systemdaemon unixsocket
 COMMON := $(OS) attributes_in attributes_out call debug decode encode environment handles interfaces introduction lifecycle mechanisms message messageparameters pending process special table threadmessage
 GENERATED := entry functionlists names wiretables

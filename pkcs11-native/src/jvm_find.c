@@ -11,6 +11,7 @@
 #include "debug.h"
 #include "folder.h"
 #include "jvm_environment.h"
+#include "owners.h"
 
 #define JAVA "/bin/java"
 
@@ -56,6 +57,20 @@ static bool examine(const char *home, struct java *java)
     return access(java->libjvm, R_OK) == 0 && (java->version == 0 || java->version >= JAVA_OLDEST);
 }
 
+/* The same for a Java that nobody has named. Root does not take another account's. */
+static bool examine_found(const char *home, struct java *java)
+{
+    char program[PATH_MAX];
+    if (!examine(home, java) || snprintf(program, sizeof program, "%s" JAVA, home) >= (int) sizeof program) {
+        return false;
+    }
+    if (geteuid() == 0 && (others_own(program) || others_own(java->libjvm))) {
+        debug("root does not use the Java in %s, because another account owns it or a folder above it: if you trust it, name it in FERROHSM_JAVA_HOME", home);
+        return false;
+    }
+    return true;
+}
+
 /* The home of the java on PATH: links resolved, /bin/java cut off. */
 static bool home_on_path(char home[PATH_MAX])
 {
@@ -87,7 +102,7 @@ static bool newest_of(const char *pattern, struct java *found)
     bool any = false;
     for (size_t i = 0; i < homes.gl_pathc; i++) {
         struct java java;
-        if (examine(homes.gl_pathv[i], &java) && (!any || java.version > found->version)) {
+        if (examine_found(homes.gl_pathv[i], &java) && (!any || java.version > found->version)) {
             *found = java;
             any = true;
         }
@@ -119,7 +134,7 @@ bool jvm_find(struct java *found)
         return true;
     }
     char on_path[PATH_MAX];
-    if (home_on_path(on_path) && examine(on_path, found)) {
+    if (home_on_path(on_path) && examine_found(on_path, found)) {
         return true;
     }
     for (size_t i = 0; i < sizeof well_known / sizeof well_known[0]; i++) {

@@ -19,6 +19,34 @@ examine_java() {
     [ "$java_version" = 0 ] || [ "$java_version" -ge 17 ]
 }
 
+# Whether an account other than root owns $1 or a folder above it, as in owners.c. In a user namespace or on a read-only mount,
+# the overflow user stands for the machine's root.
+# shellcheck disable=SC3067 # every sh has -O
+others_own() {
+    while [ -n "$1" ]; do
+        if [ -e "$1" ] && ! [ -O "$1" ]; then
+            # shellcheck disable=SC2012 # stat differs between systems
+            case $(ls -dnL "$1" | { read -r _ _ owner _ && echo "$owner"; }) in
+                0) ;;
+                65534) [ -w "$1" ] && ! grep -qsv 4294967295 /proc/self/uid_map && return ;;
+                *) return 0 ;;
+            esac
+        fi
+        set -- "${1%/*}"
+    done
+    return 1
+}
+
+# Like examine_java, for a Java that nobody has named. Root, who owns /, does not take another account's.
+# shellcheck disable=SC3067
+examine_found_java() {
+    examine_java "$1" || return 1
+    if [ -O / ] && { others_own "$1/bin/java" || others_own "$1/lib/server/libjvm.so" || others_own "$1/lib/server/libjvm.dylib"; }; then
+        others_java=$1
+        return 1
+    fi
+}
+
 # After find_java: sets class_path for the jar named $1, as the library does (jvm_options.c). The unsigned copies of the engines
 # load faster, but Oracle's JDK only takes ciphers from signed jars.
 set_class_path() {
@@ -39,7 +67,7 @@ merge_class_lists() {
 newest_java() {
     best=-1
     for home in "$@"; do
-        if examine_java "$home" && [ "$java_version" -gt "$best" ]; then
+        if examine_found_java "$home" && [ "$java_version" -gt "$best" ]; then
             best=$java_version
             best_home=$home
         fi
@@ -55,7 +83,8 @@ find_java() {
     fi
     [ -n "${root:-}" ] && examine_java "$root/runtime" && return
     [ -n "${JAVA_HOME:-}" ] && examine_java "$JAVA_HOME" && return
-    on_path=$(command -v java) && on_path=$(readlink -f "$on_path") && examine_java "${on_path%/bin/java}" && return
+    others_java=
+    on_path=$(command -v java) && on_path=$(readlink -f "$on_path") && examine_found_java "${on_path%/bin/java}" && return
     newest_java /usr/lib/jvm/default-java && return
     newest_java /usr/lib/jvm/* && return
     newest_java /usr/lib64/jvm/* && return
@@ -65,6 +94,7 @@ find_java() {
     newest_java /usr/local/* && return
     newest_java /Library/Java/JavaVirtualMachines/*/Contents/Home && return
     newest_java /opt/homebrew/opt/openjdk*/libexec/*/Contents/Home /usr/local/opt/openjdk*/libexec/*/Contents/Home && return
+    [ -z "$others_java" ] || echo "ferrohsm: root does not use the Java in $others_java, because another account owns it or a folder above it: if you trust it, name it in FERROHSM_JAVA_HOME" >&2
     echo "ferrohsm: cannot find Java 17 or newer: install it (Debian, Ubuntu: openjdk-17-jre-headless) or set FERROHSM_JAVA_HOME" >&2
     return 1
 }
