@@ -11,6 +11,7 @@
 
 #include "daemon.h"
 #include "debug.h"
+#include "owners.h"
 #include "protocol.h"
 #include "unixsocket.h"
 
@@ -98,6 +99,13 @@ enum system_daemon system_daemon_open(const struct settings *settings)
     enum system_daemon last = SYSTEM_DAEMON_ABSENT;
     for (int i = 0; i < settings->socket_count; i++) {
         const char *path = settings->sockets[i];
+        /* PINs go to the socket, and sudo can keep its caller's XDG_RUNTIME_DIR. */
+        if (!settings->socket_named && others_can_make_socket(path)) {
+            if (access(path, F_OK) == 0) {
+                debug("the default socket %s is not used, because another user could have made it: if you trust it, name it in FERROHSM_SOCKET", path);
+            }
+            continue;
+        }
         int fd;
         enum system_daemon found = reach(path, &fd);
         if (found == SYSTEM_DAEMON_SERVES) {

@@ -213,9 +213,9 @@ public final class ConfigValues {
             throw Fault.FUNCTION_NOT_SUPPORTED.because(why);
         });
         Path first = path(ConfigKey.DAEMON_SOCKET);
-        return values.containsKey(ConfigKey.DAEMON_SOCKET) || first.equals(MACHINE_SOCKET)
+        return values.containsKey(ConfigKey.DAEMON_SOCKET)
                 ? List.of(first)
-                : List.of(first, MACHINE_SOCKET);
+                : DefaultSockets.of(first, MACHINE_SOCKET, value(ConfigKey.MODE).equals("daemon"));
     }
 
     /** The file of a network client, if this machine is one. */
