@@ -1,0 +1,118 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.ferrohsm.interop.fixture.Daemon;
+import org.ferrohsm.interop.fixture.Home;
+import org.ferrohsm.interop.fixture.Outcome;
+import org.ferrohsm.interop.fixture.Product;
+import org.ferrohsm.platform.Accounts;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What root takes from other accounts without being told to: no installed file, no Java and no daemon. */
+class OtherAccountsIT {
+    private static final String OTHER = "4242";
+
+    @TempDir
+    Path folder;
+
+    private Home home;
+
+    @BeforeEach
+    void beRoot() {
+        assumeTrue(Accounts.isRoot());
+        home = new Home(folder).with("FERROHSM_DEBUG", "1");
+    }
+
+    @Test
+    void installed_files_are_the_installers_alone_whoever_built_them() {
+        home.copyProduct();
+        home.run("chown", "-R", OTHER + ":" + OTHER, "dist").succeeded();
+        home.run("chmod", "-R", "a+w", "dist").succeeded();
+        String install = Product.PROJECT.resolve("scripts/install.sh").toString();
+        home.run("sh", "-c", "umask 0 && \"$0\" dist /usr stage", install).succeeded();
+        assertEquals(
+                "",
+                home.run("sh", "-c", "find stage ! -user 0 -o ! -group 0 -o ! -type l -perm /022 | head -n 3")
+                        .succeeded()
+                        .text());
+    }
+
+    @Test
+    void root_takes_another_accounts_java_only_if_it_is_named() throws IOException {
+        Path java = Files.createDirectories(folder.resolve("theirs/java/bin")).resolve("java");
+        assertTrue(
+                Files.writeString(java, "#!/bin/sh\necho their java\n").toFile().setExecutable(true));
+        Files.createFile(Files.createDirectories(folder.resolve("theirs/java/lib/server"))
+                .resolve("libjvm.so"));
+        home.with("FERROHSM_JAVA_HOME", "")
+                .with("JAVA_HOME", "")
+                .with("FERROHSM_MODE", "embedded")
+                .with("PATH", java.getParent() + ":" + System.getenv("PATH"));
+        home.ferrohsm("token", "list").says("their java");
+
+        for (String owned : List.of("theirs", "theirs/java/bin/java", "theirs/java/lib/server/libjvm.so")) {
+            home.run("chown", "-R", "0", "theirs").succeeded();
+            home.run("chown", OTHER, owned).succeeded();
+            home.ferrohsm("token", "list").doesNotSay("their java");
+            home.pkcs11Tool("-I").says("root does not use the Java in").doesNotSay("libjvm.so");
+        }
+
+        home.with("JAVA_HOME", folder.resolve("theirs/java").toString());
+        home.ferrohsm("token", "list").says("their java");
+        home.pkcs11Tool("-I").says("libjvm.so").doesNotSay("root does not use");
+    }
+
+    @Test
+    void a_default_socket_that_another_user_could_have_made_is_used_only_if_it_is_named() throws IOException {
+        assumeTrue(home.run("unshare", "--mount", "true").exit() == 0);
+        Path machine = Files.createDirectories(folder.resolve("machine/ferrohsm"));
+        Path runtime = Files.createDirectories(folder.resolve("runtime/ferrohsm"));
+        home.newToken("served");
+        try (Daemon daemon = home.daemon()) {
+            Path socket = Files.createLink(runtime.resolve("daemon.sock"), home.socket());
+            home.with("XDG_RUNTIME_DIR", folder.resolve("runtime").toString())
+                    .with("FERROHSM_SOCKET", "")
+                    .with("FERROHSM_STORE", "");
+            bothClientsSay("served");
+            home.run("chown", "-R", OTHER, "runtime").succeeded();
+            bothClientsSay("the default socket " + socket + " is not used, because another user could have made it");
+            home.with("FERROHSM_SOCKET", socket.toString());
+            bothClientsSay("served");
+
+            home.with("FERROHSM_SOCKET", "").with("XDG_RUNTIME_DIR", "");
+            Files.move(socket, machine.resolve("daemon.sock"));
+            home.run("chown", OTHER, machine.toString()).succeeded();
+            bothClientsSay("served");
+            home.run("chmod", "1777", "machine").succeeded();
+            bothClientsSay("the default socket /run/ferrohsm/daemon.sock is not used");
+            assertEquals(143, daemon.terminate());
+        }
+    }
+
+    /** The library and the command, which see the folder {@code machine} as /run. */
+    private void bothClientsSay(String words) {
+        for (String client : List.of("pkcs11-tool --module \"$0\" -L", "\"$1\" token list")) {
+            Outcome outcome = home.run(
+                            "unshare",
+                            "--mount",
+                            "sh",
+                            "-c",
+                            "mount -n --bind machine /run && " + client,
+                            home.product().library().toString(),
+                            home.product().command().toString())
+                    .says(words);
+            assertEquals(words.equals("served"), outcome.exit() == 0, outcome::toString);
+        }
+    }
+}
