@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.platform;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import java.io.IOException;
@@ -19,6 +20,10 @@ public final class OtherAccounts {
     private static final int STICKY = 0x200;
     private static final int MOST_LINKS = 40;
     private static final String OVERFLOW = "uid:65534";
+
+    // Fields of /proc/self/mounts.
+    private static final int PLACE = 1;
+    private static final int OPTIONS = 3;
 
     private OtherAccounts() {}
 
@@ -113,11 +118,20 @@ public final class OtherAccounts {
         }
     }
 
+    /** FileStore tells mounts apart by their device, and so misses a read-only bind mount. */
     private static boolean isOnReadOnlyMount(Path path) {
         try {
             // A link is on the mount of its folder, wherever it leads.
-            return Files.getFileStore(Files.isSymbolicLink(path) ? path.resolveSibling("") : path)
-                    .isReadOnly();
+            String real = (Files.isSymbolicLink(path) ? path.resolveSibling("") : path).toRealPath() + "/";
+            return new String(Files.readAllBytes(Path.of("/proc/self/mounts")), UTF_8)
+                    .lines()
+                    .map(line -> line.split(" ", -1))
+                    .filter(mount -> mount.length > OPTIONS)
+                    .filter(mount ->
+                            mount[PLACE].equals("/") || real.startsWith(mount[PLACE].replace("\\040", " ") + "/"))
+                    .reduce((first, later) -> later[PLACE].length() >= first[PLACE].length() ? later : first)
+                    .filter(mount -> mount[OPTIONS].matches("ro(,.*)?"))
+                    .isPresent();
         } catch (IOException e) {
             return false;
         }

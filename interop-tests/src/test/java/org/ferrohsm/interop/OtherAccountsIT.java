@@ -74,6 +74,21 @@ class OtherAccountsIT {
     }
 
     @Test
+    void root_in_a_container_uses_a_read_only_volume_and_the_files_of_the_machines_root() throws IOException {
+        assumeTrue(home.run("unshare", "--map-root-user", "--mount", "true").exit() == 0);
+        Path volume = Files.createDirectory(folder.resolve("volume"));
+        Files.writeString(volume.resolve("conf"), "audit.anchors = git:" + folder.resolve("anchor") + "\n");
+        home.with("FERROHSM_CONF", volume.resolve("conf").toString()).with("FERROHSM_MODE", "embedded");
+        home.run("sh", "-c", "git init -q anchor && chown -R 65534 volume").succeeded();
+        String command = home.product().command().toString();
+        home.ferrohsm("token", "list").failed().says("root does not use a git anchor");
+        home.run("unshare", "--map-root-user", command, "token", "list").succeeded();
+        home.run("chmod", "777", "volume").succeeded();
+        home.run("unshare", "--mount", "sh", "-c", "mount -n --bind -o ro volume volume && \"$0\" token list", command)
+                .succeeded();
+    }
+
+    @Test
     void a_default_socket_that_another_user_could_have_made_is_used_only_if_it_is_named() throws IOException {
         assumeTrue(home.run("unshare", "--mount", "true").exit() == 0);
         Path machine = Files.createDirectories(folder.resolve("machine/ferrohsm"));
