@@ -39,9 +39,13 @@ import org.ferrohsm.core.issuer.JwtCredentialFile;
 import org.ferrohsm.core.text.SmallText;
 import org.ferrohsm.platform.Accounts;
 import org.ferrohsm.platform.Durable;
+import org.ferrohsm.platform.HeldFolder;
 import org.ferrohsm.platform.PrivateFiles;
 
-/** Keeps the service's credential files as the token has them. Those of other clients and tokens are left alone. */
+/**
+ * Keeps the service's credential files as the token has them. Those of other clients and tokens are left alone. The service's
+ * account can make links in its folder, so every file is read and changed through {@link HeldFolder}.
+ */
 public final class ServiceFolder {
 
     private static final String PART = ".apply-part-";
@@ -79,7 +83,11 @@ public final class ServiceFolder {
     public void requireWritable(String account) {
         try {
             create(folder(), account);
-            Files.delete(PrivateFiles.createTempFile(folder(), PART));
+            try (HeldFolder held = HeldFolder.open(folder())) {
+                Path part = Path.of(PART + UUID.randomUUID());
+                held.create(part).close();
+                held.delete(part);
+            }
         } catch (IOException e) {
             throw failure(e);
         }
@@ -89,15 +97,18 @@ public final class ServiceFolder {
         Path parent = folder.getParent();
         if (parent != null && !Files.isDirectory(folder)) {
             create(parent, account);
-            PrivateFiles.createFolders(folder);
-            giveTo(folder, account);
+            try (HeldFolder held = HeldFolder.open(parent)) {
+                // Java creates folders by path only. Whoever wins a race here gets an empty one that is root's.
+                PrivateFiles.createFolders(folder);
+                giveTo(held, folder.getFileName(), account);
+            }
         }
     }
 
     /** Returns false if only root could. */
-    private static boolean giveTo(Path path, String account) throws IOException {
+    private static boolean giveTo(HeldFolder folder, Path name, String account) throws IOException {
         if (Accounts.isRoot()) {
-            Accounts.give(path, account);
+            folder.give(name, account);
         }
         return Accounts.isRoot() || Machine.account().equals(account);
     }
@@ -149,9 +160,10 @@ public final class ServiceFolder {
         if (!Files.isDirectory(folder()) || !Files.isReadable(folder())) {
             return;
         }
-        try (Stream<Path> all = Files.list(folder())) {
+        try (HeldFolder held = HeldFolder.open(folder());
+                Stream<Path> all = Files.list(folder())) {
             for (Path path : all.filter(each -> !wanted.contains(each)).sorted().toList()) {
-                if ((isOwn(slot, path) || isAbandoned(path)) && Files.deleteIfExists(path)) {
+                if ((isOwn(slot, path) || isAbandoned(path)) && held.delete(path.getFileName())) {
                     done.add("Removed " + path + ".");
                 }
             }
@@ -243,7 +255,7 @@ public final class ServiceFolder {
 
     /** Empty if there is no such file, or it belongs to another account. */
     private static String read(Path path) throws IOException {
-        try (InputStream in = Files.newInputStream(path)) {
+        try (InputStream in = HeldFolder.read(path)) {
             return new String(in.readNBytes(SmallText.MAX), StandardCharsets.UTF_8);
         } catch (NoSuchFileException | AccessDeniedException e) {
             return "";
@@ -252,15 +264,17 @@ public final class ServiceFolder {
 
     /** The service sees the old file or the new one, never a part. */
     private String write(Path path, ServiceFile file) throws IOException {
-        Path part = folder().resolve(PART + UUID.randomUUID());
-        try {
-            Durable.write(PrivateFiles.create(part), file.text().getBytes(StandardCharsets.UTF_8));
-            boolean isReadable = giveTo(part, file.account());
-            Durable.move(part, path);
-            return "Wrote " + path + "."
-                    + (isReadable ? "" : " Give it to " + file.account() + ", whose service must read it.");
-        } finally {
-            Files.deleteIfExists(part);
+        Path part = Path.of(PART + UUID.randomUUID());
+        try (HeldFolder held = HeldFolder.open(folder())) {
+            try {
+                Durable.write(held.create(part), file.text().getBytes(StandardCharsets.UTF_8));
+                boolean isReadable = giveTo(held, part, file.account());
+                held.move(part, path.getFileName());
+                return "Wrote " + path + "."
+                        + (isReadable ? "" : " Give it to " + file.account() + ", whose service must read it.");
+            } finally {
+                held.delete(part);
+            }
         }
     }
 
