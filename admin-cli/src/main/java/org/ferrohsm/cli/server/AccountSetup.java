@@ -2,15 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.server;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.ferrohsm.cli.command.TextFile;
-import org.ferrohsm.cli.output.CliException;
-import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.setup.Questions;
 
 /** The accounts of the daemon and the service, and the group through which others reach the daemon. */
@@ -65,21 +61,6 @@ record AccountSetup(ServerSystem system) {
                 : Optional.of(new Step(
                         "Add " + user + " to the group " + group + ".",
                         () -> system.require("usermod", "--append", "--groups", group, "--", user)));
-    }
-
-    /** Reads a file of a user's. That user could have made a link, so root follows it only to what the user can read. */
-    byte[] read(Path file, String user) {
-        if (!Files.isSymbolicLink(file)) {
-            return TextFile.bytes(file);
-        }
-        Path target = Disk.target(file);
-        if (!system.succeeds("runuser", "-u", user, "--", "test", "-r", target.toString())) {
-            throw new CliException(
-                    ExitCode.REFUSED,
-                    file + " is a link to " + target + ", which " + user
-                            + " cannot read: remove the link, or let that user read the file");
-        }
-        return TextFile.bytes(target);
     }
 
     /** Gives a file or a whole folder to a user. No link is followed. */

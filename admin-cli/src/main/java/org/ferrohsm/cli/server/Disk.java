@@ -5,7 +5,10 @@ package org.ferrohsm.cli.server;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,9 +21,10 @@ import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.platform.Durable;
+import org.ferrohsm.platform.HeldFolder;
 import org.ferrohsm.platform.PrivateFiles;
 
-/** Files as root handles them here: each is written whole or not at all, and flushed. */
+/** Files by path, each written whole or not at all, and flushed. In another account's folders, root uses {@link AccountFiles}. */
 final class Disk {
     @FunctionalInterface
     private interface Action<T> {
@@ -41,13 +45,28 @@ final class Disk {
     private static void write(Path file, byte[] content, String mode, String folderMode) {
         createFolder(file.resolveSibling(""), folderMode);
         on(file, () -> {
-            // Always the same name, so that the next run removes what a killed one has left.
-            Path part = file.resolveSibling("." + file.getFileName() + ".part");
+            Path part = partOf(file);
             Files.deleteIfExists(part);
             Durable.write(PrivateFiles.create(part), content);
             setMode(part, mode);
             move(part, file);
             return file;
+        });
+    }
+
+    /** Always the same name, so that the next run removes what a killed one has left. */
+    static Path partOf(Path file) {
+        return file.resolveSibling("." + file.getFileName() + ".part");
+    }
+
+    /** Copies a file of any size to a private one, in folders that all can enter. No other account can choose what is read. */
+    static void copy(Path from, Path to) {
+        createPublicFolder(to.resolveSibling(""));
+        on(from, () -> {
+            try (InputStream in = HeldFolder.read(from);
+                    OutputStream out = Channels.newOutputStream(PrivateFiles.create(to))) {
+                return in.transferTo(out);
+            }
         });
     }
 
@@ -145,18 +164,6 @@ final class Disk {
                         return all.sorted().toList();
                     }
                 });
-    }
-
-    /** Refuses a path on which the owner of {@code folder} could lead root out of it. */
-    static void requireNoLink(Path folder, Path path) {
-        for (Path each = path;
-                each != null && each.startsWith(folder) && !each.equals(folder);
-                each = each.getParent()) {
-            if (Files.isSymbolicLink(each)) {
-                throw new CliException(
-                        ExitCode.REFUSED, each + " is a link, and root writes through none there: remove it");
-            }
-        }
     }
 
     /** Whether a folder, which need not exist, is on another machine, or neither in memory nor on a file system of one of the {@code others}. */

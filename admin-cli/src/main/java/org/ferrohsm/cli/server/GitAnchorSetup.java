@@ -34,10 +34,10 @@ record GitAnchorSetup(ServerSystem system, HsmConfig config) {
         }
         Path settings = layout.home().resolve(".ssh/config");
         if (usesSsh(config) && Files.notExists(settings)) {
-            steps.add(new Step("Write " + settings + ". ssh will remember the first host key that it sees.", () -> {
-                Disk.requireNoLink(layout.home(), settings);
-                Disk.writeSecret(settings, (String.join("\n", sshOptions()) + "\n").getBytes(UTF_8));
-            }));
+            byte[] text = (String.join("\n", sshOptions()) + "\n").getBytes(UTF_8);
+            steps.add(new Step(
+                    "Write " + settings + ". ssh will remember the first host key that it sees.",
+                    () -> daemon().write(settings, text)));
         }
         if (Files.notExists(layout.anchor())) {
             steps.add(new Step("Create the anchor's working tree " + layout.anchor() + ".", this::createTree));
@@ -47,17 +47,16 @@ record GitAnchorSetup(ServerSystem system, HsmConfig config) {
 
     /** The line that the git server must accept; empty if ssh is not used. */
     Optional<String> publicKey() {
-        return usesSsh(config) && Files.exists(system.layout().sshKey())
-                ? Optional.of(system.attempt(
-                                        "ssh-keygen",
-                                        "-y",
-                                        "-P",
-                                        "",
-                                        "-f",
-                                        system.layout().sshKey().toString())
+        Path key = system.layout().sshKey();
+        return usesSsh(config) && Files.exists(key)
+                ? Optional.of(system.run(new byte[0], daemon().command("ssh-keygen -y -P '' -f \"$1\"", key))
                                 .text())
-                        .filter(key -> !key.isEmpty())
+                        .filter(line -> !line.isEmpty())
                 : Optional.empty();
+    }
+
+    private AccountFiles daemon() {
+        return AccountFiles.ofDaemon(system);
     }
 
     private void createKey() {
@@ -65,8 +64,7 @@ record GitAnchorSetup(ServerSystem system, HsmConfig config) {
         Disk.delete(key.resolveSibling(""));
         Disk.createPrivateFolder(key.resolveSibling(""));
         system.require("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "ferrohsm-anchor", "-f", key.toString());
-        Disk.requireNoLink(system.layout().home(), system.layout().sshKey());
-        Disk.writeSecret(system.layout().sshKey(), TextFile.bytes(key));
+        daemon().write(system.layout().sshKey(), TextFile.bytes(key));
     }
 
     private List<String> sshOptions() {
@@ -78,20 +76,11 @@ record GitAnchorSetup(ServerSystem system, HsmConfig config) {
                 "UserKnownHostsFile=" + system.layout().knownHosts());
     }
 
-    /** The tree has the options of ssh too, so that root can ask the server during a restore. */
+    /** The tree has the options of ssh too, because ssh looks for its settings in the home that /etc/passwd names. */
     private void createTree() {
-        Layout layout = system.layout();
-        Path part = layout.home().resolve("anchor.part");
-        Disk.delete(part);
-        Disk.createPrivateFolder(part);
-        system.require("git", "init", "--quiet", part.toString());
-        system.require(
-                "git",
-                "config",
-                "--file",
-                part.resolve(".git/config").toString(),
-                "core.sshCommand",
-                "ssh -o " + String.join(" -o ", sshOptions()));
-        Disk.move(part, layout.anchor());
+        daemon().change(system.layout().anchor(), new byte[0], """
+                        rm -rf "$1.part" && git init --quiet "$1.part" &&
+                        git config --file "$1.part/.git/config" core.sshCommand "$2" && sync -f "$1.part" && mv -T "$1.part" "$1"
+                        """, "ssh -o " + String.join(" -o ", sshOptions()));
     }
 }

@@ -70,11 +70,14 @@ record Handover(ServerSystem system, HsmConfig config, InitState state) {
         return Path.of(state.get(Item.HANDOVER));
     }
 
+    /** A new log's is in the daemon's home if that account cannot write to {@code audit.key.folder}. */
     List<Path> verificationKeys() {
-        // The folder itself may be a link.
-        return Disk.files(config.auditKeyFolder().resolve(".")).stream()
+        return Stream.of(config.auditKeyFolder(), system.layout().daemonFiles())
+                // The folder itself may be a link.
+                .flatMap(folder -> Disk.files(folder.resolve(".")).stream())
                 .map(Path::normalize)
                 .filter(Handover::isVerificationKey)
+                .distinct()
                 .toList();
     }
 
@@ -147,10 +150,13 @@ record Handover(ServerSystem system, HsmConfig config, InitState state) {
         AuditOperations.SignedCheckpoint checkpoint = daemon.admin().audit().checkpoint();
         byte[] publicKeys = (String.join("\n", checkpoint.keys()) + "\n").getBytes(UTF_8);
         Credential credential = new Credential(system);
-        AccountSetup accounts = new AccountSetup(system);
+        AccountFiles ofDaemon = AccountFiles.ofDaemon(system);
+        AccountFiles ofService = AccountFiles.ofService(system);
+        ofDaemon.giveHome();
+        ofService.giveHome();
         new Safe(folder().resolve(SAFE), system.layout())
                 .write(
-                        accounts,
+                        system,
                         config,
                         Safekeeping.of(daemon.admin().seals()).files(),
                         credential.exists() ? Optional.of(credential.read()) : Optional.empty());
@@ -158,14 +164,13 @@ record Handover(ServerSystem system, HsmConfig config, InitState state) {
         List<Path> keys = verificationKeys();
         if (!keys.isEmpty()) {
             Path auditor = folder().resolve(AUDITOR);
-            keys.forEach(key -> Disk.writeSecret(auditor.resolve(key.getFileName()), TextFile.bytes(key)));
+            keys.forEach(key -> Disk.writeSecret(auditor.resolve(key.getFileName()), ofDaemon.read(key)));
             Disk.writeSecret(auditor.resolve(CHECKPOINT_KEYS), publicKeys);
             Disk.writeSecret(
                     auditor.resolve("first.checkpoint"), checkpoint.note().getBytes(UTF_8));
         }
         Disk.filesAndLinks(config.values().path(ConfigKey.SERVE_FOLDER).resolve(AUTHORITY))
-                .forEach(file ->
-                        Disk.writePublic(folder().resolve(AUTHORITY), accounts.read(file, Layout.SERVICE_USER)));
+                .forEach(file -> Disk.writePublic(folder().resolve(AUTHORITY), ofService.read(file)));
         Disk.writeSecret(
                 folder().resolve(README),
                 TEXT.formatted(config.value(ConfigKey.SERVE_URL)).getBytes(UTF_8));
@@ -184,8 +189,7 @@ record Handover(ServerSystem system, HsmConfig config, InitState state) {
         List<String> keys = state.words(Item.AUDIT_KEYS);
         for (Path key : verificationKeys()) {
             if (keys.contains(String.valueOf(key.getFileName()))) {
-                Disk.requireNoLink(system.layout().home(), key);
-                Disk.delete(key);
+                AccountFiles.ofDaemon(system).delete(key);
             }
         }
         Path folder = folder();

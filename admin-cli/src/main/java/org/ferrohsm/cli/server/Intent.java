@@ -54,7 +54,7 @@ record Intent(ConfigText present, Wanted wanted, HsmConfig config, Store store) 
         }
         HsmConfig early = layout.load(wanted.settings.text());
         Store store = store(
-                layout,
+                system,
                 options,
                 state,
                 early,
@@ -93,7 +93,8 @@ record Intent(ConfigText present, Wanted wanted, HsmConfig config, Store store) 
     }
 
     private static Store store(
-            Layout layout, ServerOptions options, InitState state, HsmConfig config, boolean isAnother) {
+            ServerSystem system, ServerOptions options, InitState state, HsmConfig config, boolean isAnother) {
+        Layout layout = system.layout();
         if (!config.isStoreRemote()
                 && config.storeFile()
                         .filter(file -> file.startsWith(layout.home()))
@@ -111,7 +112,7 @@ record Intent(ConfigText present, Wanted wanted, HsmConfig config, Store store) 
         // The password of the database may still be in the safe, so the step itself finds out whether the store is
         // empty.
         boolean isUnknown = !state.has(Item.CONFIGURED) && options.safe != null && config.isStoreRemote();
-        boolean exists = isUnknown ? options.restore == null : StoreSetup.exists(config, state);
+        boolean exists = isUnknown ? options.restore == null : StoreSetup.exists(system, config, state);
         if (exists) {
             if (options.restore != null && !options.restore.equals(state.get(Item.RESTORE))) {
                 throw wrong(

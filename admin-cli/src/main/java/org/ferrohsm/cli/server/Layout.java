@@ -78,9 +78,19 @@ record Layout(Path root) {
         return root.resolve("run/ferrohsm/daemon.sock");
     }
 
-    /** In memory, and root's alone. */
+    /** In memory. Only root can list or change it, and what is in it is private. */
     Path scratch() {
         return root.resolve("run/ferrohsm-init");
+    }
+
+    /** For root's copy of a backup that the daemon's account cannot read. */
+    Path backupCopy() {
+        return root.resolve("var/lib/ferrohsm-restore");
+    }
+
+    /** Where this command is installed. */
+    static Path installation() {
+        return Path.of(System.getProperty("ferrohsm.home", "/usr/lib/ferrohsm"));
     }
 
     /** The first default for the handover that is not in use. */

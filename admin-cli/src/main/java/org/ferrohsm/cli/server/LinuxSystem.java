@@ -4,6 +4,7 @@ package org.ferrohsm.cli.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ferrohsm.cli.command.Backend;
@@ -79,8 +81,7 @@ final class LinuxSystem implements ServerSystem {
                 .findFirst();
     }
 
-    @Override
-    public Result run(byte[] input, List<String> command) {
+    private static Process start(List<String> command) throws IOException {
         String name = command.get(0);
         List<String> words = new ArrayList<>(command);
         words.set(
@@ -92,13 +93,21 @@ final class LinuxSystem implements ServerSystem {
         ProcessBuilder builder = new ProcessBuilder(words);
         builder.environment().clear();
         builder.environment().putAll(Map.of("PATH", SYSTEM_PATH, "LC_ALL", "C"));
+        return builder.start();
+    }
+
+    @Override
+    public Result run(byte[] input, List<String> command) {
+        String name = command.get(0);
         try {
-            Process process = builder.start();
+            Process process = start(command);
             try {
                 CompletableFuture<byte[]> output = drain(process.getInputStream());
                 CompletableFuture<byte[]> errors = drain(process.getErrorStream());
                 try (OutputStream in = process.getOutputStream()) {
                     in.write(input);
+                } catch (IOException e) {
+                    // It has ended without reading, and its status says why.
                 }
                 if (!process.waitFor(LONGEST_RUN.toSeconds(), TimeUnit.SECONDS)) {
                     throw new CliException(
@@ -113,6 +122,25 @@ final class LinuxSystem implements ServerSystem {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CliException(ExitCode.CANCELLED, "interrupted while waiting for " + name);
+        }
+    }
+
+    @Override
+    public Result follow(List<String> command, Consumer<String> lines) {
+        try {
+            Process process = start(command);
+            // Ctrl-C does not reach a program that has a session of its own.
+            Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
+            try (BufferedReader output = process.inputReader(UTF_8)) {
+                process.getOutputStream().close();
+                CompletableFuture<byte[]> errors = drain(process.getErrorStream());
+                output.lines().forEach(lines);
+                return new Result(process.onExit().join().exitValue(), new byte[0], new String(errors.join(), UTF_8));
+            } finally {
+                process.destroy();
+            }
+        } catch (IOException e) {
+            throw new CliException(ExitCode.DAMAGED, "cannot run " + command.get(0) + ": " + e.getMessage());
         }
     }
 

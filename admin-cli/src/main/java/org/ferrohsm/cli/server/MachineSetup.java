@@ -70,22 +70,10 @@ record MachineSetup(ServerSystem system, InitState state, Intent intent) {
     }
 
     private void putInPlace(Path file, byte[] content) {
-        Layout layout = system.layout();
-        Disk.requireNoLink(layout.home(), file);
-        Disk.requireNoLink(layout.serviceHome(), file);
-        if (!isInHome(file)) {
-            Disk.createPublicFolder(file.resolveSibling(""));
-        }
-        Disk.writeSecret(file, content);
-        if (!isInHome(file)) {
-            boolean isService = file.startsWith(intent.config().values().path(ConfigKey.SERVE_FOLDER));
-            new AccountSetup(system).give(file, isService ? Layout.SERVICE_USER : Layout.DAEMON_USER);
-        }
-    }
-
-    private boolean isInHome(Path file) {
-        return file.startsWith(system.layout().home())
-                || file.startsWith(system.layout().serviceHome());
+        boolean isService = file.startsWith(system.layout().serviceHome())
+                || (file.startsWith(intent.config().values().path(ConfigKey.SERVE_FOLDER))
+                        && !file.startsWith(system.layout().home()));
+        (isService ? AccountFiles.ofService(system) : AccountFiles.ofDaemon(system)).write(file, content);
     }
 
     private List<Step> credential() {
@@ -138,16 +126,12 @@ record MachineSetup(ServerSystem system, InitState state, Intent intent) {
 
     /** Gives the daemon and the service what root has written for them. */
     void giveFiles() {
-        Layout layout = system.layout();
-        AccountSetup accounts = new AccountSetup(system);
-        Map.of(layout.home(), Layout.DAEMON_USER, layout.serviceHome(), Layout.SERVICE_USER)
-                .forEach((home, user) -> {
-                    Disk.createPrivateFolder(home);
-                    // The home itself may be a link that root has made.
-                    accounts.give(home.resolve("."), user);
-                });
+        AccountFiles daemon = AccountFiles.ofDaemon(system);
+        daemon.giveHome();
+        AccountFiles.ofService(system).giveHome();
+        Path settings = system.layout().config().resolveSibling("");
         Safe.storeFiles(intent.config()).stream()
-                .filter(file -> file.startsWith(layout.config().resolveSibling("")) && Files.exists(file))
-                .forEach(file -> accounts.give(file, Layout.DAEMON_USER));
+                .filter(file -> file.startsWith(settings) && Files.exists(file) && !daemon.isExposed(file))
+                .forEach(file -> new AccountSetup(system).give(file, Layout.DAEMON_USER));
     }
 }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.setup.Questions;
@@ -59,13 +60,27 @@ record PlaceSetup(ServerSystem system, HsmConfig config) {
                     + " to replace that store's machine, or name an empty folder");
         }
         return new Step("Give " + folder + " to the daemon, for its backups.", () -> {
-            try {
-                place.setUp();
-            } catch (IOException e) {
-                throw new CliException(ExitCode.DAMAGED, String.valueOf(e.getMessage()));
+            if (!isInHome(folder)) {
+                setUp(place);
+                new AccountSetup(system).give(folder, Layout.DAEMON_USER);
+            } else if (Files.notExists(marker)) {
+                Path model = system.layout().scratch().resolve("place");
+                setUp(BackupPlaces.of(config, model.toString()));
+                AccountFiles.ofDaemon(system).write(marker, TextFile.bytes(model.resolve(FolderPlace.MARKER)));
             }
-            new AccountSetup(system).give(folder, Layout.DAEMON_USER);
         });
+    }
+
+    private static void setUp(Place place) {
+        try {
+            place.setUp();
+        } catch (IOException e) {
+            throw new CliException(ExitCode.DAMAGED, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private boolean isInHome(Path path) {
+        return path.startsWith(system.layout().home());
     }
 
     private Step file(Path file) {
@@ -75,10 +90,11 @@ record PlaceSetup(ServerSystem system, HsmConfig config) {
         }
         return new Step("Give " + file + " to the daemon, for the log's checkpoints.", () -> {
             if (Files.notExists(file)) {
-                Disk.writeSecret(file, new byte[0]);
+                AccountFiles.ofDaemon(system).write(file, new byte[0]);
+            } else if (!isInHome(file)) {
+                // An append-only file keeps its owner, and the first checkpoint shows whether that will do.
+                system.attempt("chown", "-h", "--", Layout.DAEMON_USER + ":", file.toString());
             }
-            // An append-only file keeps its owner, and the first checkpoint shows whether that will do.
-            system.attempt("chown", "-h", "--", Layout.DAEMON_USER + ":", file.toString());
         });
     }
 

@@ -4,6 +4,7 @@ package org.ferrohsm.cli.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ferrohsm.cli.command.TextFile;
+import org.ferrohsm.cli.output.CliException;
+import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.server.InitState.Item;
 import org.ferrohsm.cli.setup.Questions;
 import org.ferrohsm.cli.store.SealSecrets;
@@ -48,24 +51,54 @@ record Safe(Path folder, Layout layout) {
                                 + " safe: it lacks a file in files/etc/ferrohsm"));
     }
 
-    /** {@code sealFiles} are those that the daemon names for its seals. */
-    void write(AccountSetup accounts, HsmConfig config, List<String> sealFiles, Optional<byte[]> credential) {
-        Path service = config.values().path(ConfigKey.SERVE_FOLDER);
-        Stream.of(
+    /** The files and folders of which root's settings say that a replacement needs them. */
+    private List<Path> known(HsmConfig config) {
+        return Stream.of(
                         Stream.of(layout.config(), layout.state(), layout.daemonFiles()),
                         Stream.of(ConfigKey.SEAL_FOLDER, ConfigKey.COSIGNER_FOLDER, ConfigKey.AUDIT_ANCHOR_S3_KEY_FILE)
                                 .map(config.values()::path),
-                        sealFiles.stream().map(Path::of),
                         storeFiles(config).stream(),
-                        SERVICE_FILES.stream().map(service::resolve))
+                        SERVICE_FILES.stream().map(config.values().path(ConfigKey.SERVE_FOLDER)::resolve))
                 .flatMap(each -> each)
-                .flatMap(path -> Disk.filesAndLinks(path).stream())
+                .toList();
+    }
+
+    /** {@code sealFiles} are those that the daemon names for its seals, so they are only read as its account. */
+    void write(ServerSystem system, HsmConfig config, List<String> sealFiles, Optional<byte[]> credential) {
+        AccountFiles daemon = AccountFiles.ofDaemon(system);
+        Path service = config.values().path(ConfigKey.SERVE_FOLDER);
+        List<Path> known = filesOf(known(config).stream());
+        for (Path file : known) {
+            Disk.writeSecret(
+                    copyOf(file), (file.startsWith(service) ? AccountFiles.ofService(system) : daemon).read(file));
+        }
+        filesOf(sealFiles.stream().map(Safe::plain)).stream()
+                .filter(file -> !known.contains(file))
+                .forEach(file -> Disk.writeSecret(copyOf(file), daemon.readAsAccount(file)));
+        credential.ifPresent(secret -> Disk.writeSecret(folder.resolve(SealSecrets.CREDENTIAL), secret));
+    }
+
+    private static List<Path> filesOf(Stream<Path> paths) {
+        return paths.flatMap(path -> Disk.filesAndLinks(path).stream())
                 .filter(file -> !Handover.isVerificationKey(file))
                 .distinct()
-                .forEach(file -> Disk.writeSecret(
-                        copyOf(file),
-                        accounts.read(file, file.startsWith(service) ? Layout.SERVICE_USER : Layout.DAEMON_USER)));
-        credential.ifPresent(secret -> Disk.writeSecret(folder.resolve(SealSecrets.CREDENTIAL), secret));
+                .toList();
+    }
+
+    /** Behind a link, {@code ..} would give one file's content the name of another. */
+    private static Path plain(String name) {
+        Path file = Path.of(name);
+        try {
+            if (file.isAbsolute() && Files.isSameFile(file, file.normalize())) {
+                return file.normalize();
+            }
+        } catch (IOException e) {
+            // It gets the same advice.
+        }
+        throw new CliException(
+                ExitCode.REFUSED,
+                "a seal names " + name + ", which is not the file " + file.normalize()
+                        + ": give its whole path in the seal's settings, without ..");
     }
 
     /** The settings, without what was true of the other machine alone. */
@@ -87,13 +120,26 @@ record Safe(Path folder, Layout layout) {
         return settings;
     }
 
-    /** Adds the files that the machine lacks. {@code isNew} says that it also takes the other machine's answers. */
+    /**
+     * Adds the files that the machine lacks. The other machine's daemon has chosen some of the names, so only those in the server's
+     * own places count. {@code isNew} says that it also takes that machine's answers.
+     */
     void putBack(Wanted wanted, InitState state, boolean isNew) {
         Path files = folder.resolve("files");
+        HsmConfig config = layout.load(TextFile.text(copyOf(layout.config())));
+        List<Path> places = new ArrayList<>(known(config));
+        places.addAll(List.of(layout.home(), layout.config().resolveSibling(""), config.sealKeyFile()));
         for (Path copy : Disk.filesAndLinks(files)) {
             Path file = layout.root().resolve(files.relativize(copy));
-            if (!file.equals(layout.config()) && !file.equals(layout.state()) && Files.notExists(file)) {
+            if (file.equals(layout.config()) || file.equals(layout.state()) || !Files.notExists(file)) {
+                continue;
+            }
+            if (places.stream().map(Path::normalize).anyMatch(file::startsWith)) {
                 wanted.files.put(file, TextFile.bytes(Disk.target(copy)));
+            } else {
+                wanted.warnings.add(
+                        file + " is outside the server's folders, so it is not put back. If a seal needs it," + " copy "
+                                + copy + " there, and let " + Layout.DAEMON_USER + " read it.");
             }
         }
         Path credential = folder.resolve(SealSecrets.CREDENTIAL);

@@ -28,6 +28,7 @@ import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.fault.HsmException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code server init}. */
 @Command(
@@ -52,6 +53,13 @@ final class ServerInit extends Verb {
     @Mixin
     Confirmation confirmation = new Confirmation();
 
+    @Option(
+            names = StoreWork.OPTION,
+            paramLabel = "KEY=VALUE",
+            hidden = true,
+            description = "what root asks of the daemon's account")
+    Map<String, String> storeWork = new TreeMap<>();
+
     private final ServerSystem system;
 
     ServerInit(Invocation invocation, ServerSystem system) {
@@ -65,6 +73,9 @@ final class ServerInit extends Verb {
 
     @Override
     protected ExitCode run() {
+        if (!storeWork.isEmpty()) {
+            return new StoreWork(system).answer(invocation, storeWork);
+        }
         system.requireUsable();
         if (invocation.options().namesConfiguration()) {
             throw Questions.wrong(

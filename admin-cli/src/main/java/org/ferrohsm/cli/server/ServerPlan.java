@@ -63,9 +63,9 @@ final class ServerPlan {
             state.set(Item.NEXT, afterwards());
         }
         if (intent.store() == Intent.Store.CREATE) {
-            steps.add(configured(store.create()));
+            steps.add(filling(machine, store.create()));
         } else if (intent.store() == Intent.Store.RESTORE) {
-            steps.add(configured(store.restore(state.get(Item.RESTORE), selection, report::add)));
+            steps.add(filling(machine, store.restore(state.get(Item.RESTORE), selection, report::add)));
         }
         planUnits(machine);
         if (state.has(Item.HANDOVER) && !state.has(Item.WRITTEN)) {
@@ -178,6 +178,16 @@ final class ServerPlan {
         });
     }
 
+    /** The daemon's account fills the store, so it needs its files first. */
+    private Step filling(MachineSetup machine, Step step) {
+        return configured(new Step(step.text(), () -> {
+            units.stopAll();
+            machine.giveFiles();
+            step.action().run();
+            state.mark(Item.STORE).save();
+        }));
+    }
+
     private Step withDaemon(String text, Consumer<Hsm> action) {
         return new Step(text, () -> {
             try (Hsm daemon = system.daemon()) {
@@ -188,7 +198,7 @@ final class ServerPlan {
     }
 
     private void startDaemon(MachineSetup machine, boolean isChanging) {
-        if (!StoreSetup.exists(config, state)) {
+        if (!StoreSetup.exists(system, config, state)) {
             // The daemon would create one.
             throw new CliException(
                     ExitCode.NOT_FOUND, "there is no store to join in " + config.store() + ": add --restore PLACE");

@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
@@ -29,6 +30,9 @@ interface ServerSystem {
 
     /** The input and the output are short. */
     Result run(byte[] input, List<String> command);
+
+    /** Runs a program for as long as it takes, and passes on each line of its output at once. */
+    Result follow(List<String> command, Consumer<String> lines);
 
     /** A connection to the machine's daemon, for the caller to close. */
     Hsm daemon();

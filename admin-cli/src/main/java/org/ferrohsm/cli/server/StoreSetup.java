@@ -4,7 +4,6 @@ package org.ferrohsm.cli.server;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -16,15 +15,13 @@ import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.server.InitState.Item;
 import org.ferrohsm.cli.store.SealSecrets;
-import org.ferrohsm.cli.store.StoreRestore;
 import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.backup.restore.Selection;
+import org.ferrohsm.core.boot.BackupPlaces;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmSeals;
 import org.ferrohsm.core.boot.ServerMark;
-import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.seal.SealType;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /**
@@ -34,10 +31,14 @@ import org.ferrohsm.core.secret.SecretBytes;
 record StoreSetup(Invocation invocation, ServerSystem system, HsmConfig config, InitState state, Handover handover) {
     static final String RECOVERY = ServerMark.SHARES;
 
-    /** Root does not open the file of a store that is known to be there, since the daemon may have it open. */
-    static boolean exists(HsmConfig config, InitState state) {
-        if (state.has(Item.STORE) && config.storeFile().isPresent()) {
-            return Files.exists(config.storeFile().get());
+    /** The name under which {@link #lend} passes on the shares or the passphrase. */
+    static final String SECRETS = "secrets";
+
+    /** Root never opens a store's file. Nor does this command if the store is known to be there, since the daemon may have it open. */
+    static boolean exists(ServerSystem system, HsmConfig config, InitState state) {
+        if (config.storeFile().isPresent()) {
+            return Files.exists(config.storeFile().get())
+                    && (state.has(Item.STORE) || new StoreWork(system).exists(config));
         }
         try {
             return new HsmSeals(config).peek().isPresent();
@@ -52,18 +53,9 @@ record StoreSetup(Invocation invocation, ServerSystem system, HsmConfig config, 
                         + String.join(", ", state.holders()) + ", any " + state.get(Item.THRESHOLD)
                         + " of which open it.",
                 () -> {
-                    new Units(system).stopAll();
                     handover.writeShares();
                     try (SecretBytes shares = handover.shares()) {
-                        new HsmSeals(config)
-                                .initialize(
-                                        RECOVERY,
-                                        Optional.of(SealType.SHARES.toString()),
-                                        shares,
-                                        state.holders(),
-                                        Hsm.actor());
-                    } catch (HsmException e) {
-                        throw Hsm.openFailure(e);
+                        new StoreWork(system).create(lend(shares), keyFolder());
                     }
                 });
     }
@@ -71,28 +63,70 @@ record StoreSetup(Invocation invocation, ServerSystem system, HsmConfig config, 
     /** {@code report} gets what the operator must know of the restore. */
     Step restore(String source, Selection selection, Consumer<String> report) {
         return new Step("Restore " + source + " to " + config.store() + ".", () -> {
-            new Units(system).stopAll();
-            Path credentials = system.layout().scratch().resolve("credentials");
-            Credential credential = new Credential(system);
-            if (credential.exists()) {
-                Disk.writeSecret(credentials.resolve(SealSecrets.CREDENTIAL), credential.read());
-            }
-            Path scratch = system.layout().home().resolve("restore.part");
-            Disk.delete(scratch);
-            Disk.createPrivateFolder(scratch);
-            StoreRestore restore = new StoreRestore(
-                    HsmConfig.of(
-                            config.values().with(Map.of(ConfigKey.SEAL_CREDENTIALS_FOLDER, credentials.toString()))),
-                    source,
-                    selection,
-                    false);
+            Path lent = lend(invocation.secrets());
+            Disk.delete(system.layout().backupCopy());
             try (ProgressBar bar = new ProgressBar(invocation, "bytes")) {
-                restore.run(invocation.secrets(), scratch, bar);
+                String readable = BackupPlaces.isRemote(source) ? source : readable(source);
+                new StoreWork(system)
+                        .restore(lent, keyFolder(), readable, selection, bar)
+                        .forEach(report);
             } finally {
-                Disk.delete(scratch);
+                Disk.delete(system.layout().backupCopy());
             }
-            restore.lines().forEach(report);
         });
+    }
+
+    /** Puts the secrets that open the store into a folder where the daemon's account can read them until this run ends. */
+    private Path lend(SecretBytes secrets) {
+        Path folder = system.layout().scratch().resolve("lent");
+        system.require("chmod", "711", system.layout().scratch().toString());
+        AccountFiles daemon = AccountFiles.ofDaemon(system);
+        Credential credential = new Credential(system);
+        if (state.has(Item.RESTORE) && credential.exists()) {
+            daemon.write(folder.resolve(SealSecrets.CREDENTIAL), credential.read());
+        }
+        return secrets.use(bytes -> {
+            daemon.write(folder.resolve(SECRETS), bytes);
+            return folder;
+        });
+    }
+
+    /** Where a new log's verification key waits for the handover. */
+    private Path keyFolder() {
+        Path folder = config.auditKeyFolder();
+        return succeedsAsDaemon("mkdir -p \"$1\" && test -w \"$1\"", folder)
+                ? folder
+                : system.layout().daemonFiles();
+    }
+
+    /** The backup or the folder itself, or else a copy: its owner may be root, or an account of the lost machine. */
+    private String readable(String source) {
+        Path path = Path.of(source.replaceFirst("^file:", "")).toAbsolutePath();
+        if (succeedsAsDaemon(
+                "test -r \"$1\" && test -z \"$(find -H \"$1\" -name lost+found -prune -o ! -readable -print 2>&1)\"",
+                path)) {
+            return path.toString();
+        }
+        Path copy = system.layout().backupCopy().resolve("backup");
+        invocation.remark(
+                Layout.DAEMON_USER + " cannot read all of " + source + ", so it restores from a copy, " + copy + ".");
+        if (Files.isDirectory(path)) {
+            Path folder = path.resolve(".");
+            Disk.createPublicFolder(copy);
+            Disk.files(folder).forEach(file -> Disk.copy(file, copy.resolve(folder.relativize(file))));
+        } else {
+            Disk.copy(path, copy);
+        }
+        // The folders stay root's, who deletes them.
+        system.require(
+                "find", copy.toString(), "-type", "f", "-exec", "chown", "--", Layout.DAEMON_USER + ":", "{}", "+");
+        return copy.toString();
+    }
+
+    private boolean succeedsAsDaemon(String script, Path path) {
+        return system.run(new byte[0], AccountFiles.ofDaemon(system).command(script, path))
+                        .status()
+                == 0;
     }
 
     /** With the shares that are still on this machine, or else those of {@code --secret}. */

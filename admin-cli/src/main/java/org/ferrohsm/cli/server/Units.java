@@ -37,7 +37,7 @@ record Units(ServerSystem system) {
         if (missing.isEmpty()) {
             return List.of();
         }
-        Path home = system.layout().requireVisible(Path.of(System.getProperty("ferrohsm.home", "/usr/lib/ferrohsm")));
+        Path home = system.layout().requireVisible(Layout.installation());
         Map<Path, byte[]> files = new TreeMap<>();
         for (String unit : missing) {
             String text = TextFile.text(
@@ -82,7 +82,7 @@ record Units(ServerSystem system) {
         return isEnabled(unit) && isActive(unit);
     }
 
-    /** Nothing may open or create the store while root does. */
+    /** Nothing may open or create the store while this command does. */
     void stopAll() {
         for (String unit : List.of(TIMER, SERVICE, SOCKET, DAEMON)) {
             if (!text(unit).isEmpty()) {

@@ -4,19 +4,24 @@ package org.ferrohsm.cli.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.TextFile;
@@ -25,6 +30,7 @@ import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.store.SealSecrets;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.config.ConfigKey;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.secret.SecretBytes;
 import picocli.CommandLine;
 
@@ -38,10 +44,18 @@ final class FolderSystem implements ServerSystem, Terminal {
     /** A credential that was encrypted for another machine. */
     static final String FOREIGN = "foreign";
 
+    private static final String AS_ACCOUNT = "setsid --wait runuser -u ";
+
     String unitProperties = "SubState=running";
     final Set<String> facts = new HashSet<>(Set.of("user ferrohsm", "group ferrohsm", "user olga"));
     final Deque<String> typed = new ArrayDeque<>();
     final StringWriter printed = new StringWriter();
+
+    /** What neither account may read or change. */
+    final Set<Path> rootsAlone = new HashSet<>();
+
+    /** The commands that have run under one of the accounts, each after its name. */
+    final List<String> asAccounts = new ArrayList<>();
 
     /** How many changes it allows before it kills the run. */
     int changesLeft = Integer.MAX_VALUE;
@@ -57,7 +71,10 @@ final class FolderSystem implements ServerSystem, Terminal {
 
     int init(String... options) {
         printed.getBuffer().setLength(0);
-        PrintWriter out = new PrintWriter(printed);
+        return init(new PrintWriter(printed), options);
+    }
+
+    private int init(PrintWriter out, String... options) {
         try (Invocation invocation = new Invocation(Map.of(), out, out, this)) {
             ServerInit verb = new ServerInit(invocation, this);
             new CommandLine(verb).parseArgs(options);
@@ -92,8 +109,8 @@ final class FolderSystem implements ServerSystem, Terminal {
             return is(command.get(2).substring("is-".length()) + " " + last);
         } else if (line.matches("systemctl (cat|reset-failed) .*|getent .*")) {
             return says("[Unit]");
-        } else if (line.matches("runuser -u \\S+ -- test -r .*")) {
-            return is(command.get(2) + " reads " + last);
+        } else if (line.startsWith(AS_ACCOUNT)) {
+            return asAccount(input, command);
         } else if (line.startsWith("systemd-creds decrypt")) {
             return Disk.has(layout.credential(), FOREIGN.getBytes(UTF_8))
                     ? new Result(1, new byte[0], "Failed to determine local credential key")
@@ -112,6 +129,46 @@ final class FolderSystem implements ServerSystem, Terminal {
             default -> {}
         }
         return new Result(0, input, "");
+    }
+
+    /** The script runs under the test's account, unless an argument leads to what is root's alone. */
+    private Result asAccount(byte[] input, List<String> command) {
+        asAccounts.add(String.join(" ", command).substring(AS_ACCOUNT.length()));
+        List<String> script = command.subList(command.indexOf("--") + 1, command.size());
+        try {
+            for (String word : script) {
+                File file = new File(word);
+                if (file.isAbsolute()
+                        && rootsAlone.stream().anyMatch(file.getCanonicalFile().toPath()::startsWith)) {
+                    return new Result(1, new byte[0], "Permission denied");
+                }
+            }
+            Process process = new ProcessBuilder(script).start();
+            try (OutputStream in = process.getOutputStream()) {
+                in.write(input);
+            }
+            byte[] output = process.getInputStream().readAllBytes();
+            String errors = new String(process.getErrorStream().readAllBytes(), UTF_8);
+            return new Result(process.onExit().join().exitValue(), output, errors);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The second process of the command runs in this one. */
+    @Override
+    public Result follow(List<String> command, Consumer<String> lines) {
+        change();
+        asAccounts.add(String.join(" ", command).substring(AS_ACCOUNT.length()));
+        StringWriter output = new StringWriter();
+        try {
+            List<String> options = command.subList(command.indexOf("init") + 1, command.size());
+            return new Result(init(new PrintWriter(output), options.toArray(String[]::new)), new byte[0], "");
+        } catch (HsmException e) {
+            return new Result(1, new byte[0], "ferrohsm: " + e.getMessage());
+        } finally {
+            output.toString().lines().forEach(lines);
+        }
     }
 
     private void start(String unit) {

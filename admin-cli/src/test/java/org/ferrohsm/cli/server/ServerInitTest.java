@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -200,8 +201,9 @@ class ServerInitTest {
         Path key = Files.writeString(folder.resolve("privkey.pem"), "key").toRealPath();
         Path link = Files.createDirectories(layout.serviceHome()).resolve("tls.key");
         Files.createSymbolicLink(link, key);
+        machine.rootsAlone.add(key);
         assertRefused("which ferrohsm-serve cannot read", this::init);
-        machine.facts.add("ferrohsm-serve reads " + key);
+        machine.rootsAlone.clear();
 
         Path other = Files.createDirectories(layout.daemonFiles()).resolve("cosigners");
         Files.createSymbolicLink(other, folder.resolve("elsewhere"));
@@ -214,6 +216,138 @@ class ServerInitTest {
         Path copy = handover.resolve("safe/files").resolve(layout.root().relativize(link));
         assertFalse(Files.isSymbolicLink(copy));
         assertEquals("key", Files.readString(copy));
+    }
+
+    /** A folder with one file, both of which only root can use. */
+    private Path rootsFile(String name) throws IOException {
+        Path closed = Files.createDirectories(layout.root().resolve("closed")).toRealPath();
+        machine.rootsAlone.add(closed);
+        return Files.writeString(closed.resolve(name), "root's");
+    }
+
+    private void writeSafe(String sealFile) {
+        new Safe(handover.resolve("safe"), layout)
+                .write(machine, layout.load(layout.config()), List.of(sealFile), Optional.empty());
+    }
+
+    /** Moves the safe's folder away, and leaves an empty machine with the backups. */
+    private Path loseMachine() throws IOException {
+        Path safe = Files.move(handover.resolve("safe"), folder.resolve("safe"));
+        Stream.of("etc", "var", "run", "root").map(layout.root()::resolve).forEach(Disk::delete);
+        use(layout.root());
+        return safe;
+    }
+
+    private void createToken() {
+        try (Hsm daemon = machine.daemon();
+                SecretBytes pin = SecretBytes.adopt("97531864".getBytes(UTF_8))) {
+            daemon.admin().tokens().initialize(daemon.freeSlot(), pin, "acme", Optional.empty());
+        }
+    }
+
+    @Test
+    void the_safe_gets_no_file_that_the_daemon_names_or_links_to_but_cannot_read() throws IOException {
+        Path secret = rootsFile("secret");
+        assertRefused("which ferrohsm cannot read", () -> writeSafe(secret.toString()));
+
+        Files.move(
+                secret, Files.createDirectory(secret.resolveSibling("ferrohsm")).resolve("secret"));
+        Files.createSymbolicLink(Files.createDirectories(layout.home()).resolve(".config"), secret.getParent());
+        assertRefused(
+                "which ferrohsm cannot read", () -> writeSafe(layout.config().toString()));
+        assertFalse(Disk.files(handover).stream().anyMatch(file -> file.endsWith("secret")));
+    }
+
+    @Test
+    void a_seals_file_cannot_take_the_name_of_another_by_two_dots() throws IOException {
+        Path deep = Files.createDirectories(layout.home().resolve("a/b/c/d"));
+        Files.createSymbolicLink(layout.home().resolve("link"), deep);
+        Files.writeString(layout.home().resolve("a/job"), "the daemon's");
+
+        assertRefused("without ..", () -> writeSafe(layout.home() + "/link/../../../job"));
+        writeSafe(deep + "/../../../job");
+        assertEquals("the daemon's", Files.readString(handover.resolve("safe/files/var/lib/ferrohsm/a/job")));
+    }
+
+    @Test
+    void a_file_of_the_safe_is_put_back_only_in_the_servers_own_places() throws IOException {
+        init();
+        createToken();
+        Path safe = loseMachine();
+        List<String> own = List.of("etc/ferrohsm/vault.token", "var/lib/ferrohsm/vault.token");
+        List<String> foreign = List.of("etc/cron.d/job", "var/lib/ferrohsm-serve/clients/ci.jwt");
+        Stream.concat(own.stream(), foreign.stream())
+                .forEach(name -> Disk.writeSecret(safe.resolve("files").resolve(name), new byte[1]));
+
+        assertEquals(0, machine.init("--safe", safe.toString(), "--restore", place().toString(), "--yes"));
+        own.forEach(name -> assertTrue(Files.exists(layout.root().resolve(name)), name));
+        foreign.forEach(name -> assertFalse(Files.exists(layout.root().resolve(name)), name));
+        assertPrinted("etc/cron.d/job is outside the server's folders");
+    }
+
+    @Test
+    void a_repeated_run_reads_and_changes_nothing_of_roots_behind_the_daemons_links() throws IOException {
+        init();
+        Path key = verificationKeys(layout.home()).get(0);
+        Path closed = rootsFile(String.valueOf(key.getFileName())).resolveSibling("");
+        Map<Path, String> before = contents(closed);
+        Path link = Files.createSymbolicLink(layout.home().resolve("link"), closed);
+
+        assertRefused("ferrohsm cannot change", () -> init("--backup-to", link.toString()));
+        assertRefused("ferrohsm cannot change", () -> init("--anchor", "file:" + link.resolve("anchor")));
+        assertRefused("which ferrohsm cannot read", () -> init("--set", "audit.key.folder=" + link));
+        assertEquals(before, contents(closed));
+    }
+
+    @Test
+    void the_daemons_account_does_the_work_in_its_home() {
+        Path backups = layout.home().resolve("backups");
+        init("--backup-to", backups.toString(), "--anchor", "git:" + layout.anchor(), "--seal", "file");
+        Path key = verificationKeys(layout.home()).get(0);
+        machine.init("--taken");
+
+        assertTrue(Files.exists(backups.resolve("ferrohsm-place"))
+                && Files.exists(layout.anchor().resolve(".git")));
+        for (String work : List.of("do=create", "git init", backups.toString(), "rm -f -- \"$1\" sh " + key)) {
+            assertTrue(
+                    machine.asAccounts.stream()
+                            .anyMatch(line -> line.startsWith("ferrohsm -- ") && line.contains(work)),
+                    work);
+        }
+    }
+
+    @Test
+    void a_verification_key_that_the_daemon_cannot_put_into_its_folder_is_handed_over_too() throws IOException {
+        assertEquals(0, init("--set", "audit.key.folder=" + rootsFile("other").getParent()));
+        assertEquals(1, verificationKeys(handover.resolve("auditor")).size());
+        assertEquals(0, machine.init("--taken"));
+        assertEquals(List.of(), verificationKeys(layout.root()));
+    }
+
+    @Test
+    void the_daemons_account_restores_also_from_a_copy_of_what_only_root_can_read() throws IOException {
+        init();
+        createToken();
+        Path closed = Files.move(place(), folder.resolve("closed")).toRealPath();
+        Path safe = loseMachine();
+        machine.rootsAlone.add(closed);
+        Path credential = safe.resolve("ferrohsm.seal");
+        String[] options = {"--safe", safe.toString(), "--restore", closed.toString(), "--yes"};
+
+        Path aside = Files.move(credential, folder.resolve("credential"));
+        Files.writeString(credential, "0".repeat(64));
+        assertRefused("is not the one that the seal was made with", () -> machine.init(options));
+        Files.delete(layout.credential());
+        Files.move(aside, credential, StandardCopyOption.REPLACE_EXISTING);
+
+        assertEquals(0, machine.init(options));
+        assertPrinted("Restored ");
+        assertTrue(machine.asAccounts.stream()
+                .anyMatch(line -> line.startsWith("ferrohsm -- ") && line.contains("source=" + layout.backupCopy())));
+        assertFalse(Files.exists(layout.backupCopy()) || Files.exists(layout.scratch()));
+        try (Hsm daemon = machine.daemon()) {
+            assertEquals(List.of("acme"), daemon.labels());
+        }
     }
 
     @Test
@@ -314,15 +448,10 @@ class ServerInitTest {
     @Test
     void the_safe_and_the_place_make_a_replacement_with_the_same_keys_and_the_same_authority() throws IOException {
         init("--operators", "olga");
-        try (Hsm daemon = machine.daemon();
-                SecretBytes pin = SecretBytes.adopt("97531864".getBytes(UTF_8))) {
-            daemon.admin().tokens().initialize(daemon.freeSlot(), pin, "acme", Optional.empty());
-        }
+        createToken();
         List<SealOperations.Seal> seals = seals();
         Map<Path, String> authority = contents(layout.serviceHome());
-        Path safe = Files.move(handover.resolve("safe"), folder.resolve("safe"));
-        Stream.of("etc", "var", "run", "root").map(layout.root()::resolve).forEach(Disk::delete);
-        use(layout.root());
+        Path safe = loseMachine();
         machine.facts.remove("user olga");
 
         assertRefused("add --restore", this::init);
