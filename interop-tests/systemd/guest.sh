@@ -163,6 +163,27 @@ part_reboot() {
     ferrohsm seal unseal --secret file:$shared/handover/shares/ann.txt --secret file:$shared/handover/shares/bob.txt
     says 'aside, which systemd cannot decrypt' ferrohsm server init --safe $shared/handover/safe --yes
     ferrohsm seal status
+
+    # Neither account leads root into a folder of root's.
+    install -d -m 700 /srv/closed
+    runuser -u ferrohsm-serve -- sh -c 'cd /var/lib/ferrohsm-serve && mv clients clients.old && ln -s /srv/closed clients'
+    says 'is a link of ferrohsm-serve' ferrohsm client reissue --so-pin env:SO_PIN
+    runuser -u ferrohsm -- ln -s /srv/closed /var/lib/ferrohsm/link
+    says 'ferrohsm cannot change' ferrohsm server init --backup-to /var/lib/ferrohsm/link --yes
+    [ -z "$(ls -A /srv/closed)" ]
+}
+
+# Without the safe, and from a copy of the backups that only root can read.
+part_shares() {
+    install_from packages
+    cd /root
+    cp -r $shared/backups copy
+    says 'Restored ' ferrohsm server init --restore copy --url $url --backup-to none --anchor none --yes \
+        --secret file:$shared/handover/shares/ann.txt --secret file:$shared/handover/shares/bob.txt
+    [ ! -e /var/lib/ferrohsm-restore ]
+    [ ! -e /run/ferrohsm-init ]
+    says acme ferrohsm token list
+    says 'cli ferrohsm\[' ferrohsm audit show --json
 }
 
 # The first machine is lost. Accounts have other numbers here, and Olga has none.
