@@ -155,6 +155,9 @@ openpgp makepkg        makepkg
 openpgp fakeroot       fakeroot
 openpgp bsdtar         libarchive-tools
 softhsm2-suites go     golang-go
+softhsm2-suites swig   swig
+softhsm2-suites /usr/lib/python3*/ensurepip python3-venv
+softhsm2-suites /usr/include/python3*/Python.h python3-dev
 softhsm2-suites xz     xz-utils
 softhsm2-suites /bin/ip iproute2
 softhsm2-suites pgrep  procps

@@ -303,10 +303,14 @@ packaging.about = packages applications with jlink, Shade and Spring Boot, and r
 packaging.run = export JAVA_HOME="$(JDK)" SECOND_JAVA_HOME="$(JDK25)" LC_ALL=C.UTF-8 PUBLISHED="$(OWN_REPOSITORY)"; \
 	scripts/publish.sh "$$PUBLISHED" && $(PYTHON) $(call unittests,consumer)
 
-softhsm2-suites.about = as root: runs the SoftHSM2 tests of Fabric, smallstep, ocicrypt, Boulder and GnuTLS (or SUITES) on the drop-in's package
+softhsm2-suites.about = as root: runs the SoftHSM2 tests of Fabric, smallstep, ocicrypt, Boulder, GnuTLS, PyKCS11 and python-pkcs11 (or SUITES) on the drop-in's package
 softhsm2-suites.needs = deb
 softhsm2-suites.packages = softhsm2-suites
 softhsm2-suites.run = interop-tests/softhsm2/run.sh target/deb target/softhsm2-suites $(SUITES)
+
+softhsm2-folders.about = as root: the drop-in's token folders with several users, twenty suites at once, and the cost of 500 folders against SoftHSM2
+softhsm2-folders.packages = test softhsm2-suites
+softhsm2-folders.run = interop-tests/softhsm2/folders.sh dist
 
 certificates.about = has Go's crypto/x509 verify a certificate for each purpose
 certificates.needs = deps

@@ -11,7 +11,7 @@ mkdir -p "$2"
 work=$(realpath "$2")
 self=$(realpath "$0")
 shift 2
-[ $# -gt 0 ] || set -- fabric smallstep ocicrypt boulder gnutls
+[ $# -gt 0 ] || set -- fabric smallstep ocicrypt boulder gnutls pykcs11 pythonpkcs11
 
 # go_module MODULE@VERSION: copies it to the working folder
 go_module() {
@@ -81,6 +81,37 @@ run_gnutls() {
     cd tests
     SKIP_DATEFUDGE_CHECK=1 P11TOOL=/usr/bin/p11tool CERTTOOL=/usr/bin/certtool SERV=/usr/bin/gnutls-serv CLI=/usr/bin/gnutls-cli \
         bash testpkcs11.sh softhsm
+}
+
+# python_package NAME==VERSION [PACKAGE...]: installs them, and unpacks the first one's source, which has its tests
+python_package() {
+    /usr/bin/python3 -m venv venv
+    venv/bin/pip install -q "$@"
+    venv/bin/pip download -q --no-deps --no-binary "${1%%=*}" "$1"
+    mkdir source
+    tar -xf ./*.tar.gz -C source --strip-components=1
+}
+
+build_pykcs11() {
+    python_package PyKCS11==1.5.20 pytest==8.4.2 asn1crypto==1.5.1
+    mv source/test .
+}
+
+run_pykcs11() {
+    softhsm2-util --init-token --free --label "A token" --so-pin 1234 --pin 1234
+    PYKCS11LIB=/usr/lib/softhsm/libsofthsm2.so venv/bin/pytest test
+}
+
+build_pythonpkcs11() {
+    python_package python-pkcs11==0.10.1 pytest==8.4.2 cryptography==45.0.7 parameterized==0.9.0
+    mv source/tests .
+}
+
+# The drop-in takes no curve by its parameters unless it knows them, as docs/reference/softhsm.md says.
+run_pythonpkcs11() {
+    softhsm2-util --init-token --free --label TEST --so-pin 5678 --pin 1234
+    PKCS11_MODULE=/usr/lib/softhsm/libsofthsm2.so PKCS11_TOKEN_LABEL=TEST PKCS11_TOKEN_PIN=1234 PKCS11_TOKEN_SO_PIN=5678 \
+        venv/bin/pytest tests
 }
 
 replace_softhsm2() {
