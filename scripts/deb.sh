@@ -120,7 +120,7 @@ rm -rf "$folder"
 mkdir "$folder"
 dropin=$work/ferrohsm-softhsm2
 # Scripts look for the library with find -type f, so one of its paths has a copy.
-install -D -m 644 "$work/ferrohsm/usr/lib/ferrohsm/lib/softhsm2/libsofthsm2.so" "$dropin/usr/lib/$triplet/softhsm/libsofthsm2.so"
+install -D -m 644 "$work"/*/usr/lib/ferrohsm/lib/softhsm2/libsofthsm2.so "$dropin/usr/lib/$triplet/softhsm/libsofthsm2.so"
 for link in usr/bin/softhsm2-util usr/lib/softhsm/libsofthsm2.so; do
     mkdir -p "$dropin/${link%/*}"
     ln -sr "$dropin/usr/lib/ferrohsm/lib/softhsm2/${link##*/}" "$dropin/$link"
