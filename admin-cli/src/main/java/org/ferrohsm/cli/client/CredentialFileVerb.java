@@ -22,6 +22,7 @@ import org.ferrohsm.core.admin.CredentialOperations.FileForm;
 import org.ferrohsm.core.config.ServiceFolders;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.platform.HeldFolder;
 import org.ferrohsm.platform.PrivateFiles;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -110,10 +111,19 @@ abstract class CredentialFileVerb extends CredentialVerb {
     /** The folder that the service reads, or the one that {@code --out} names. */
     static Path createFolder(Invocation invocation, @Nullable Path out) {
         Path folder = out != null ? out : ServiceFolders.clients(invocation.config()::value);
+        Path existing = folder.toAbsolutePath();
+        while (Files.notExists(existing) && existing.getParent() != null) {
+            existing = existing.getParent();
+        }
         try {
+            // The service's account can make links in its folder, and this refuses those that would lead root
+            // elsewhere.
+            HeldFolder.open(existing).close();
             return PrivateFiles.createFolders(folder);
         } catch (IOException e) {
-            throw new CliException(ExitCode.USAGE, "cannot create " + folder + ": name another folder with --out");
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "cannot create " + folder + " (" + e.getMessage() + "): name another folder with --out");
         }
     }
 }
