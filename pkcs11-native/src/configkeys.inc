@@ -15,6 +15,7 @@
 {"compat.defaults", NO_PATH},
 {"gcm.iv", NO_PATH},
 {"slots.free", NO_PATH},
+{"slots.new-mechanisms", NO_PATH},
 {"pin.tries", NO_PATH},
 {"pin.remember-seconds", NO_PATH},
 {"pin.argon2.memory-kib", NO_PATH},

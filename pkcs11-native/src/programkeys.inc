@@ -3,6 +3,7 @@
 /* Generated from org.ferrohsm.core.config.ConfigKey by ConfigKeyFilesTest. Do not edit. */
 {"gcm.iv", true},
 {"slots.free", true},
+{"slots.new-mechanisms", true},
 {"approval.wait", true},
 {"approval.purpose", false},
 {"mode", false},

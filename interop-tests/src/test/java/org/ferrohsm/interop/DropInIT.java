@@ -3,6 +3,7 @@
 package org.ferrohsm.interop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -114,6 +115,16 @@ class DropInIT {
                                 SUITE.resolveSibling("released/1.1.0/dropin.zip")
                                         .toString()))
                 .succeeded();
+    }
+
+    @Test
+    void the_library_hides_new_mechanisms_only_from_a_program_that_asks_for_that() {
+        Home home = new Home(folder);
+        home.newToken("own");
+        String mlDsa = "(?s).*(ML-DSA|mechtype-0x1D,).*";
+        assertTrue(home.pkcs11Tool("--list-mechanisms").succeeded().text().matches(mlDsa));
+        home.configure("slots.new-mechanisms = false\n");
+        assertFalse(home.pkcs11Tool("--list-mechanisms").says("ECDSA").text().matches(mlDsa));
     }
 
     @ParameterizedTest

@@ -6,12 +6,14 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.call.MechanismInfo;
 import org.ferrohsm.core.call.SlotInfo;
@@ -238,6 +240,16 @@ public final class SlotService {
         return mechanisms.types().stream()
                 .filter(type -> rules.serves(mechanisms.require(type)))
                 .mapToLong(Long::longValue)
+                .toArray();
+    }
+
+    /** The same without those that PyKCS11 1.5.12, the one in Debian 12, fails on: it has no names for them. */
+    public long[] olderMechanisms(long slot) {
+        Pattern recent =
+                Pattern.compile("CKM_((HASH_)?(ML|SLH)_|HSS|XMSS|IKE|TLS12_EXTENDED|ECDH_(X|COF)_|SALSA20_KEY_GEN"
+                        + "|EC_KEY_PAIR_GEN_W_|AES_KEY_WRAP_PKCS7)");
+        return Arrays.stream(mechanisms(slot))
+                .filter(type -> !recent.matcher(mechanisms.require(type).name()).lookingAt())
                 .toArray();
     }
 

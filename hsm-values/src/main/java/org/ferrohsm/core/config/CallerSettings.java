@@ -75,8 +75,15 @@ public final class CallerSettings {
     }
 
     public Optional<Boolean> showsFreeSlot() {
-        String shows = values.get(ConfigKey.SLOTS_FREE);
-        return shows == null ? Optional.empty() : Optional.of(shows.equals("true"));
+        return flag(ConfigKey.SLOTS_FREE);
+    }
+
+    public Optional<Boolean> showsNewMechanisms() {
+        return flag(ConfigKey.SLOTS_NEW_MECHANISMS);
+    }
+
+    private Optional<Boolean> flag(ConfigKey key) {
+        return Optional.ofNullable(values.get(key)).map("true"::equals);
     }
 
     @Override

@@ -76,6 +76,11 @@ public enum ConfigKey {
             flag(true),
             "Whether PKCS#11 programs see the free slot, in which a new token can be created. Set false"
                     + " for programs that can handle only one slot. A store without tokens always shows it."),
+    SLOTS_NEW_MECHANISMS(
+            "slots.new-mechanisms",
+            flag(true),
+            "Whether PKCS#11 programs see the post-quantum and other recent mechanisms in a slot's list. Set false"
+                    + " for programs that fail on a mechanism which they do not know. The mechanisms still work."),
     PIN_TRIES("pin.tries", number(10, 1, 100), "How many wrong PINs in a row lock a PIN."),
     PIN_REMEMBER(
             "pin.remember-seconds",
@@ -366,7 +371,7 @@ public enum ConfigKey {
 
     /** Whether it describes a program, which sends it to the process that has the tokens. */
     public boolean travels() {
-        return this == APPROVAL_WAIT || this == GCM_IV || this == SLOTS_FREE;
+        return this == APPROVAL_WAIT || this == GCM_IV || this == SLOTS_FREE || this == SLOTS_NEW_MECHANISMS;
     }
 
     /** Whether a program takes it from its own configuration, wherever the tokens are. */

@@ -15,6 +15,7 @@ import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.FolderApplication;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.call.OperationKind;
+import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.service.AwaitedCalls;
@@ -359,6 +360,15 @@ public final class Library {
 
     SlotService slots() {
         return runtime().slots().seenBy(application().caller());
+    }
+
+    /** The mechanisms of a slot that the program is shown. */
+    long[] listedMechanisms(long slot) {
+        boolean showsNew = application()
+                .settings()
+                .showsNewMechanisms()
+                .orElseGet(() -> runtime().config().values().flag(ConfigKey.SLOTS_NEW_MECHANISMS));
+        return showsNew ? slots().mechanisms(slot) : slots().olderMechanisms(slot);
     }
 
     SessionService sessions() {

@@ -131,7 +131,7 @@ public enum Prefetch {
     }
 
     private static void mechanisms(Library library, long slot, WireWriter out) {
-        for (long type : library.slots().mechanisms(slot)) {
+        for (long type : library.listedMechanisms(slot)) {
             MechanismInfo info = library.slots().mechanismInfo(slot, type);
             out.ulong(type);
             out.ulong(info.minKeySize());

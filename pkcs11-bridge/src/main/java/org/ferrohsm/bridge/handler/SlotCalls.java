@@ -86,7 +86,7 @@ final class SlotCalls {
         int room = in.places();
         in.end();
         slot = library.chooseSlot(slot);
-        out.ulongs(library.slots().mechanisms(slot), room);
+        out.ulongs(library.listedMechanisms(slot), room);
     }
 
     private static void mechanismInfo(Library library, WireReader in, WireWriter out) {
