@@ -123,7 +123,7 @@ scripts() {
     began=$(ticks)
     for _ in $(seq "$1"); do
         use new
-        token new && signs new && signs new || failed "a script has failed"
+        { token new && signs new && signs new; } || failed "a script has failed"
         rm -r new
     done
     echo $(($(ticks) - began))

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -106,7 +107,7 @@ class TokenFoldersTest {
                         if (other.tokens().containsKey(each)) {
                             delete(subfolderOf(other, each));
                         }
-                        other.tokens().put(each, new TreeSet<>(folder.tokens().get(each)));
+                        other.tokens().put(each, new TreeSet<>(folder.tokens().getOrDefault(each, Set.of())));
                     }
                     merge(folder.path(), other.path());
                 }
@@ -118,7 +119,7 @@ class TokenFoldersTest {
                             .put(Cka.CKA_PRIVATE, false)
                             .put(Cka.CKA_LABEL, name)
                             .build());
-                    folder.tokens().get(label).add(name);
+                    Objects.requireNonNull(folder.tokens().get(label)).add(name);
                 }
             }
         }
@@ -151,8 +152,8 @@ class TokenFoldersTest {
             Set<String> labels = new TreeSet<>();
             for (long object : session.search(
                     Template.builder().put(Cka.CKA_CLASS, Cko.CKO_DATA).build())) {
-                labels.add(
-                        session.read(object, Cka.CKA_LABEL).get(Cka.CKA_LABEL).asText());
+                Template read = session.read(object, Cka.CKA_LABEL);
+                labels.add(Objects.requireNonNull(read.get(Cka.CKA_LABEL)).asText());
             }
             tokens.put(token.label(), labels);
         }

@@ -64,7 +64,7 @@ class FileStoreModelTest extends ModelProperties {
         public void close() {
             raw.close();
             file.toFile().delete();
-            file.getParent().toFile().delete();
+            file.resolveSibling("").toFile().delete();
         }
     }
 }

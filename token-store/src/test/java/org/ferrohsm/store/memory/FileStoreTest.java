@@ -175,8 +175,8 @@ class FileStoreTest implements StoreContract {
         Path elsewhere = Files.copy(
                 file, Files.createDirectory(folder.resolve("elsewhere")).resolve("ferrohsm.token"));
         byte[] before = Files.readAllBytes(elsewhere);
-        Path moved = Files.move(file.getParent(), folder.resolve("moved"));
-        Files.createSymbolicLink(file.getParent(), elsewhere.getParent());
+        Path moved = Files.move(file.resolveSibling(""), folder.resolve("moved"));
+        Files.createSymbolicLink(file.resolveSibling(""), elsewhere.resolveSibling(""));
 
         put("here", new byte[1]);
         assertThrows(StoreException.class, () -> FileStore.open(file));
