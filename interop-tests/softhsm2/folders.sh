@@ -58,15 +58,20 @@ echo "A folder of release 1.1.0"
 mkdir old
 python3 -m zipfile -e "$old" old
 use old/tokens
-chown -R $ann old/tokens
-before=$(state old/tokens)
-as $bob 'signs one && signs two && ! key one 02' || failed "a read-only folder does not sign, or takes a key"
-[ "$before" = "$(state old/tokens)" ] || failed "a reader has changed the folder"
+chown -R $ann:$group old/tokens
+for mode in g-w g+w; do
+    chmod -R $mode old/tokens
+    before=$(state old/tokens)
+    as $bob 'signs one && signs two && ! key one 02' || failed "another user's folder does not sign, or takes a key"
+    [ "$before" = "$(state old/tokens)" ] || failed "another user has changed the folder"
+done
+chmod 600 old/tokens/*/seal.key
 signs one &
 first=$!
 signs two || failed "one of two programs cannot sign during the migration"
 wait $first || failed "one of two programs cannot sign during the migration"
 as $ann 'key one 02 && signs one 02' || failed "root's migration has locked the owner out"
+[ -z "$(find old/tokens -name seal.key -perm /077)" ] || failed "the migration has opened the seal key to others"
 [ "$(labels)" = "one two" ] || failed "the migration has lost or doubled a token"
 
 echo "A program without executable memory"

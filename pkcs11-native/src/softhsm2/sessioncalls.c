@@ -258,5 +258,7 @@ CK_RV C_DeriveKey(CK_SESSION_HANDLE hSession, CK_MECHANISM_PTR pMechanism, CK_OB
     struct template template;
     CK_RV rv = check(pMechanism);
     keep_last(&template, pTemplate, ulAttributeCount);
-    return rv == CKR_OK ? plain_DeriveKey(hSession, pMechanism, hBaseKey, template.attributes, template.count, phKey) : rv;
+    rv = rv == CKR_OK ? plain_DeriveKey(hSession, pMechanism, hBaseKey, template.attributes, template.count, phKey) : rv;
+    /* SoftHSM2 has no code of its own for data that are too short for the key. */
+    return rv == CKR_DATA_LEN_RANGE ? CKR_FUNCTION_FAILED : rv;
 }

@@ -83,8 +83,8 @@ static CK_RV learn(CK_SLOT_ID slot)
     char digits[ID_DIGITS + 1] = "";
     CK_RV rv = plain_GetTokenInfo(slot, &info);
     if (rv != CKR_OK) {
-        /* Another program has just deleted it. */
-        return rv == CKR_SLOT_ID_INVALID ? CKR_OK : rv;
+        /* Another program has just deleted it, or it is damaged and must not hide the others. */
+        return rv == CKR_SLOT_ID_INVALID || rv == CKR_DEVICE_ERROR ? CKR_OK : rv;
     }
     memcpy(digits, info.serialNumber + sizeof info.serialNumber - ID_DIGITS, ID_DIGITS);
     return add(unused_from(strtoul(digits, NULL, 16) & ID_MASK), slot) ? CKR_OK : CKR_HOST_MEMORY;

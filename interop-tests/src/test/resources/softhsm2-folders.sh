@@ -46,6 +46,19 @@ ferrohsm "${migrated[1]}" audit verify
 ferrohsm tokens doctor >said || true
 grep 'as they were before their migration' said
 
+# One damaged token of such a folder hides no other.
+mkdir damaged
+(cd damaged && unpack)
+python3 - <<'END'
+import sqlite3
+with sqlite3.connect("damaged/tokens/ferrohsm-softhsm2/store.db") as store:
+    store.execute("update token set sealed = zeroblob(80) where slot = 0")
+END
+use damaged/tokens
+shows two
+signs two
+use tokens
+
 # Putting the old folder back, as git does, neither doubles a token nor takes its new keys.
 p11 one --keygen --key-type AES:32 --label newer
 unpack
@@ -83,8 +96,30 @@ signs four
 fails ferrohsm hostile doctor >said
 [ "$(grep -c 'does not open' said)" = 5 ]
 
+# A backup is restored to the token's own subfolder, and beside other tokens.
+use restored
+token seven
+subfolder=$(echo restored/*)
+ferrohsm restored backup create backup
+ferrohsm restored store migrate
+rm "$subfolder/ferrohsm.token"
+ferrohsm "$subfolder" backup restore backup
+signs seven
+fails ferrohsm restored backup restore backup 2>said
+grep 'into a subfolder without a token' said
+mkdir restored/again
+cp "$subfolder/seal.key" restored/again
+ferrohsm restored/again backup restore backup
+shows seven seven
+ferrohsm restored doctor >said || true
+grep 'slots 0 and 1 have copies of one token' said
+grep -e '--token slot:1' said
+ferrohsm restored/again store copy "sqlite:$PWD/copied.db"
+
 # The command and the library make and delete the same kind of token.
 use made
+fails ferrohsm made seal init words --type passphrase --passphrase env:SOFTHSM2_CONF 2>said
+grep 'create the token, and then' said
 ferrohsm made token init --label five --so-pin env:SO_PIN --pin env:PIN
 token six
 shows five six

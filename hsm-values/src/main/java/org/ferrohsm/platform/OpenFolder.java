@@ -129,11 +129,16 @@ public final class OpenFolder implements AutoCloseable {
         }
     }
 
-    /** Gives this new folder the access of another, and its files that of a file there. Owners change as far as this user may do that. */
-    public void copyAccess(OpenFolder other, String file) throws IOException {
-        PosixFileAttributes ofFiles = other.view(Path.of(file)).readAttributes();
+    /**
+     * Gives this new folder the access of another, and each file that of its namesake there, or else of {@code model}. Owners change as far
+     * as this user may do that.
+     */
+    public void copyAccess(OpenFolder other, String model) throws IOException {
+        List<String> namesakes = other.names();
         for (String name : names()) {
-            give(view(Path.of(name)), ofFiles);
+            give(
+                    view(Path.of(name)),
+                    other.view(Path.of(namesakes.contains(name) ? name : model)).readAttributes());
         }
         give(view(ITSELF), other.view(ITSELF).readAttributes());
     }

@@ -87,6 +87,10 @@ public final class Stores {
         if (!roles.isEmpty()) {
             throw new IllegalArgumentException("Only a PostgreSQL store has roles; leave out --grant.");
         }
+        if (url.startsWith(FileStore.SCHEME)) {
+            open(url).close();
+            return new Migration(FileStore.VERSION, FileStore.VERSION);
+        }
         return SqliteStore.migrate(file(url));
     }
 
@@ -101,11 +105,11 @@ public final class Stores {
         return PostgresMaintenance.createRole(url, role, passwordFile);
     }
 
-    /** Fails with {@link StoreException.Kind#BUSY} if any process has the store open. */
+    /** Fails with {@link StoreException.Kind#BUSY} if any process has the store open. A token file cannot tell. */
     public static void requireUnused(String url) {
         if (isRemote(url)) {
             PostgresMaintenance.requireUnused(url);
-        } else {
+        } else if (!url.startsWith(FileStore.SCHEME)) {
             SqliteStore.requireUnused(file(url));
         }
     }

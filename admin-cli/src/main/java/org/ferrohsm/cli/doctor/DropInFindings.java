@@ -72,7 +72,7 @@ public final class DropInFindings {
             return Optional.of(Findings.warning(
                     CHECK,
                     folder + " has the tokens as they were before their migration, also keys that were deleted since",
-                    "remove it unless you need to go back to release 1.1.0"));
+                    "take out what you keep there, such as the old logs in anchors, and remove it"));
         }
         boolean isSoftHsms = Files.exists(folder.resolve("token.object")) || Files.exists(folder.resolve("sqlite3.db"));
         if (!isSoftHsms

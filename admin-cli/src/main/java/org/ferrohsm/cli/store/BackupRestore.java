@@ -7,6 +7,7 @@ import org.ferrohsm.cli.command.ProgressBar;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.config.DropInStore;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,6 +37,7 @@ public final class BackupRestore extends Verb {
     protected ExitCode run() {
         HsmConfig config = invocation.config();
         source.place(config);
+        config.values().dropIn().ifPresent(DropInStore::requirePlaceToRestore);
         DaemonAccount.SHIPPED.refuseStoreOfRoot(config);
         DaemonAccount.SHIPPED
                 .adviceOnStore(config)

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,8 +39,7 @@ public final class FolderApplication implements AutoCloseable {
 
         /** The store's slots, without its own free one. */
         public List<Long> tokenSlots() {
-            long[] all = runtime.slots().slotIds(false);
-            return Arrays.stream(all, 0, all.length - 1).boxed().toList();
+            return List.copyOf(runtime.slots().identities().keySet());
         }
     }
 

@@ -15,6 +15,7 @@ import org.ferrohsm.audit.log.VerificationKey;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.admin.SealOperations;
+import org.ferrohsm.core.config.DropInStore;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.maintenance.SealService;
@@ -72,6 +73,10 @@ public record HsmSeals(HsmConfig config) {
         if (type.isAttested()) {
             throw Fault.ACTION_PROHIBITED.because(
                     "an attested seal cannot be the only one: start with shares, and add it afterwards");
+        }
+        if (config.values().dropIn().filter(DropInStore::hasSubfolders).isPresent()) {
+            throw Fault.ACTION_PROHIBITED.because(
+                    "each token of the drop-in gets a seal key of its own: create the token, and then use `ferrohsm seal add`");
         }
         if (peek().isPresent()) {
             throw alreadyExists();

@@ -101,7 +101,7 @@ final class NewLog {
     /** Closes the keys that it gets. */
     Begun begin(Supplier<RootKeys> keys, SealKeySource seals, Source source) {
         boolean done = false;
-        try (LayeredStore store = new LayeredStore(config.openStore(), keys.get(), seals, nanos, random)) {
+        try (LayeredStore store = new LayeredStore(StoreOpener.openToFill(config), keys.get(), seals, nanos, random)) {
             Begun begun = store.restore(tx -> begin(tx, store, source));
             done = true;
             return begun;

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.ferrohsm.core.config.DropInStore;
 import org.ferrohsm.core.profile.ProfileRules;
 import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.platform.Accounts;
 import org.ferrohsm.platform.Durable;
 import org.ferrohsm.platform.OpenFolder;
 import org.ferrohsm.platform.PrivateFiles;
@@ -37,6 +38,8 @@ record OldTokenFolder(HsmConfig config, Path tokenFolder) {
 
     private static final Duration PAUSE = Duration.ofMillis(20);
     private static final long MOST_BYTES = 1 << 30;
+    private static final int WORLD_WRITE = 0x2;
+    private static final int STICKY = 0x200;
 
     /**
      * Gives each token a subfolder, and then renames the old one. After an interruption, the next call finishes that.
@@ -45,8 +48,7 @@ record OldTokenFolder(HsmConfig config, Path tokenFolder) {
      */
     Optional<HsmRuntime> migrateOrCopy() throws IOException {
         Path path = tokenFolder.resolve(DropInStore.OLD_FOLDER);
-        boolean isWritable =
-                Stream.of(tokenFolder, path, path.resolve(DropInStore.OLD_FILE)).allMatch(Files::isWritable);
+        boolean isWritable = mayMigrate(path);
         try (OpenFolder old = OpenFolder.open(path)) {
             synchronized (old.monitor(DropInStore.OLD_FILE)) {
                 try (FileChannel database = old.open(DropInStore.OLD_FILE, isWritable);
@@ -58,10 +60,9 @@ record OldTokenFolder(HsmConfig config, Path tokenFolder) {
                     copy(database, copy.folder().resolve(DropInStore.OLD_FILE));
                     copy(old, name -> TokenDraft.isKeyFile(name) || name.equals(DropInStore.OLD_FILE + "-wal"), copy);
                     try (TokenStore store = copy.config().openStore()) {
-                        if (!isAlone) {
+                        if (!isAlone || !trySplit(store, old)) {
                             return Optional.of(readOnly(store, path));
                         }
-                        split(store, old);
                     }
                     String suffix = ".old-" + UUID.randomUUID().toString().substring(0, 8);
                     Durable.move(path, path.resolveSibling(DropInStore.OLD_FOLDER + suffix));
@@ -70,6 +71,33 @@ record OldTokenFolder(HsmConfig config, Path tokenFolder) {
             }
         } catch (StoreException e) {
             throw Transactions.fault(e);
+        }
+    }
+
+    /** Only root can give the new subfolders to their owner. Others migrate only what that owner could still use, and what they can rename. */
+    private boolean mayMigrate(Path old) throws IOException {
+        Path database = old.resolve(DropInStore.OLD_FILE);
+        String owner = Accounts.owning(old);
+        boolean ownerLosesNothing =
+                owner.equals("uid:0") || (hasBit(old, WORLD_WRITE) && hasBit(database, WORLD_WRITE));
+        return Stream.of(tokenFolder, old, database).allMatch(Files::isWritable)
+                && (Accounts.isRoot()
+                        || owner.equals(Accounts.current())
+                        || (ownerLosesNothing && !hasBit(tokenFolder, STICKY)));
+    }
+
+    private static boolean hasBit(Path file, int bit) throws IOException {
+        return ((Integer) Files.getAttribute(file, "unix:mode") & bit) != 0;
+    }
+
+    /** On a full disk, the tokens can still be used. */
+    private boolean trySplit(TokenStore store, OpenFolder old) {
+        try {
+            split(store, old);
+            return true;
+        } catch (IOException e) {
+            config.failures().failed("migrating " + tokenFolder, e);
+            return false;
         }
     }
 

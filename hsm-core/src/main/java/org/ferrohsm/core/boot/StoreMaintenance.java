@@ -101,6 +101,7 @@ public final class StoreMaintenance {
      * @param backup of a file that has been read to its end; only an upgrade needs one
      */
     public Formats migrate(List<String> roles, Optional<Manifest> backup) {
+        StoreOpener.requireOneStore(config);
         try {
             Migration done = Stores.migrate(config.store(), roles, tx -> requireBackup(tx, backup));
             return new Formats(done.from(), done.to());
@@ -134,6 +135,7 @@ public final class StoreMaintenance {
     }
 
     void requireExisting() {
+        StoreOpener.requireOneStore(config);
         if (config.storeFile().filter(Files::notExists).isPresent()) {
             throw Fault.ARGUMENTS_BAD.because("there is no store at " + config.store() + ": name one with --store");
         }

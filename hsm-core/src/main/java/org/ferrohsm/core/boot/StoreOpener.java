@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Optional;
@@ -85,11 +87,30 @@ final class StoreOpener {
         }
     }
 
-    static TokenStore openAny(HsmConfig config, Clock clock, LongSupplier nanos) {
+    /** Fails for a token folder with several tokens. */
+    static void requireOneStore(HsmConfig config) {
         Optional<DropInStore> dropIn = config.values().dropIn();
         if (dropIn.isPresent() && config.store().equals(dropIn.get().url())) {
             throw dropIn.get().needsOneToken();
         }
+    }
+
+    /** Opens a store that is to be filled. A token's subfolder gets its file only now. */
+    static TokenStore openToFill(HsmConfig config) {
+        DropInStore dropIn = config.values().dropIn().orElse(null);
+        if (dropIn != null && !dropIn.isWhole() && Files.notExists(dropIn.database())) {
+            try {
+                Stores.createTokenFile(dropIn.database());
+            } catch (IOException e) {
+                throw Fault.DEVICE_ERROR.because(
+                        "cannot create " + dropIn.database() + " (" + e + "): check its folder's permissions", e);
+            }
+        }
+        return config.openStore();
+    }
+
+    static TokenStore openAny(HsmConfig config, Clock clock, LongSupplier nanos) {
+        requireOneStore(config);
         try {
             return config.isStoreRemote()
                     ? config.surroundings()

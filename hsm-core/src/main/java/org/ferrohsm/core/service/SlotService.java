@@ -12,6 +12,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.ferrohsm.audit.record.AuditAction;
@@ -310,6 +311,13 @@ public final class SlotService {
                 application.caller().actor(),
                 slots.token(slot)
                         .orElseThrow(() -> Fault.TOKEN_NOT_RECOGNIZED.because("slot " + slot + " has no token")));
+    }
+
+    /** The identity of the token in each slot that has one, also of a damaged token. */
+    public Map<Long, UUID> identities() {
+        Map<Long, UUID> identities = new TreeMap<>();
+        contents().forEach((slot, token) -> token.ifPresent(id -> identities.put(slot, id)));
+        return identities;
     }
 
     /** The token in a slot; empty for the free one. */

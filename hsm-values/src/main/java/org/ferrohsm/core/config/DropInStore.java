@@ -81,7 +81,8 @@ public record DropInStore(Path tokenFolder, Path folder, boolean isWhole) {
                 .toAbsolutePath();
         DropInStore store = new DropInStore(folder);
         List<Path> tokens = store.tokens();
-        if (tokens.isEmpty() && isToken(folder)) {
+        // A subfolder that has only a seal key is where a backup is to be restored.
+        if (tokens.isEmpty() && !store.hasOldStore() && (isToken(folder) || Files.exists(folder.resolve("seal.key")))) {
             store = ofToken(folder);
         } else if (tokens.size() == 1 && !store.hasOldStore()) {
             store = new DropInStore(folder, tokens.get(0), true);
@@ -124,13 +125,23 @@ public record DropInStore(Path tokenFolder, Path folder, boolean isWhole) {
         return SCHEME + (isWhole ? tokenFolder : folder);
     }
 
-    Path database() {
+    /** The file of the store in {@link #folder}. */
+    public Path database() {
         return folder.resolve(folder.endsWith(OLD_FOLDER) ? OLD_FILE : TOKEN_FILE);
     }
 
     /** The URL of the store in {@link #folder}. */
     private String store() {
         return (folder.endsWith(OLD_FOLDER) ? "sqlite:" : "tokenfile:") + database();
+    }
+
+    /** Fails unless a backup can be restored here without a token in its way. */
+    public void requirePlaceToRestore() {
+        if (isWhole && !tokens().isEmpty()) {
+            throw Fault.ARGUMENTS_BAD.because("each token in " + tokenFolder
+                    + " has a store of its own: put the backup's seal.key into a subfolder without a token, and name that with --store "
+                    + SCHEME + "SUBFOLDER");
+        }
     }
 
     /** The failure of a verb that works on a whole store, if the token folder has several or none. */

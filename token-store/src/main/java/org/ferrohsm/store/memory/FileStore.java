@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FileStore extends SnapshotStore {
     public static final String SCHEME = "tokenfile:";
+    public static final int VERSION = 1;
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -51,7 +52,7 @@ public final class FileStore extends SnapshotStore {
         this.folder = folder;
     }
 
-    /** Opens a file that exists. If this user cannot write to it, the result is a {@link ReadOnlyCopy}. */
+    /** Opens a file that exists. If this user cannot write to it or to its folder, the result is a {@link ReadOnlyCopy}. */
     public static TokenStore open(Path file) {
         Path path = file.toAbsolutePath();
         FileStore store;
@@ -63,7 +64,7 @@ public final class FileStore extends SnapshotStore {
         boolean stays = false;
         try {
             Snapshot rows = store.newest();
-            stays = Files.isWritable(path);
+            stays = Files.isWritable(path) && Files.isWritable(path.resolveSibling(""));
             return stays ? store : new ReadOnlyCopy(store.location(), rows);
         } finally {
             if (!stays) {
@@ -196,12 +197,15 @@ public final class FileStore extends SnapshotStore {
     private static StoreException failure(Path path, IOException cause) {
         if (cause instanceof TokenFile.FormatException) {
             return new StoreException(
-                    Kind.DAMAGED, path + " " + cause.getMessage() + ": put back a copy of its folder", cause);
+                    Kind.DAMAGED,
+                    path + " " + cause.getMessage()
+                            + ": put back a copy, or remove the file and restore a backup to its folder",
+                    cause);
         }
         return new StoreException(
                 Kind.INACCESSIBLE,
                 cause instanceof NoSuchFileException
-                        ? "The token file " + path + " has been deleted"
+                        ? "The token file " + path + " is missing: put back a copy, or restore a backup to its folder"
                         : "Cannot use " + path + " (" + cause
                                 + "): check its owner and permissions, and that it is no link",
                 cause);

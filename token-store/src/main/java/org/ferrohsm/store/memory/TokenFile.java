@@ -19,7 +19,6 @@ record TokenFile(FileChannel file) {
     static final long MOST_BYTES = 1 << 30;
 
     private static final long MAGIC = 0x466572726f546f6bL;
-    private static final int VERSION = 1;
     private static final int HEADER = 32;
     /** A frame's length and its checksum. */
     private static final int AROUND = 8;
@@ -76,7 +75,7 @@ record TokenFile(FileChannel file) {
         if (header.getLong() != MAGIC) {
             throw new FormatException("is no token file");
         }
-        if (header.getInt() != VERSION) {
+        if (header.getInt() != FileStore.VERSION) {
             throw new FormatException("is damaged, or from a later release of FerroHSM");
         }
         long start = header.getLong();
@@ -156,7 +155,7 @@ record TokenFile(FileChannel file) {
     }
 
     private void writeHeader(Frames frames) throws IOException {
-        ByteBuffer header = ByteBuffer.allocate(HEADER).putLong(MAGIC).putInt(VERSION);
+        ByteBuffer header = ByteBuffer.allocate(HEADER).putLong(MAGIC).putInt(FileStore.VERSION);
         header.putLong(frames.start()).putLong(frames.end());
         writeAt(0, header.putInt(checksum(0, header.slice(0, HEADER - 4))).flip());
     }

@@ -4,17 +4,13 @@ package org.ferrohsm.core.admin.local;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.ferrohsm.core.admin.Administration;
-import org.ferrohsm.core.admin.FindingOperations.Finding;
-import org.ferrohsm.core.admin.FindingOperations.Level;
 import org.ferrohsm.core.boot.FolderApplication;
 import org.ferrohsm.core.boot.FolderApplication.Part;
-import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.service.SlotService;
 import org.jspecify.annotations.Nullable;
 
@@ -116,37 +112,6 @@ public record FolderAdministration(FolderApplication folder) {
         return result;
     }
 
-    private static Finding finding(HsmException problem) {
-        return new Finding(
-                "",
-                Optional.empty(),
-                "",
-                Level.ERROR,
-                "SoftHSM2",
-                String.valueOf(problem.getMessage()),
-                "programs do not see it until you have repaired it",
-                "",
-                Optional.empty(),
-                List.of());
-    }
-
-    /** The finding with the number that its slot has in the folder. */
-    private Finding inFolder(Finding found, Part store) {
-        Optional<Long> slot = found.slot().map(own -> folder.slotOf(store.runtime(), own));
-        return new Finding(
-                found.kind(),
-                slot,
-                found.subject(),
-                found.level(),
-                slot.map(shown -> found.check().replaceFirst("^slot:\\d+", "slot:" + shown))
-                        .orElse(found.check()),
-                found.text(),
-                found.advice(),
-                found.command(),
-                found.due(),
-                found.measures());
-    }
-
     /** What concerns a whole store goes to the only one, or else to the only one that is in use. */
     private @Nullable Object withoutSession(Operation operation) {
         if (ALIKE.contains(operation.method.getName())) {
@@ -155,14 +120,7 @@ public record FolderAdministration(FolderApplication folder) {
         List<Long> slots = folder.slots();
         List<Part> stores = folder.stores();
         if (operation.is("findings.examine")) {
-            List<Finding> findings = new ArrayList<>();
-            folder.problems().forEach(problem -> findings.add(finding(problem)));
-            for (Part store : stores) {
-                for (Object found : (List<?>) Objects.requireNonNull(operation.in(store))) {
-                    findings.add(inFolder((Finding) found, store));
-                }
-            }
-            return findings.stream().distinct().toList();
+            return new FolderFindings(folder).of(store -> (List<?>) Objects.requireNonNull(operation.in(store)));
         }
         List<Part> used = stores.stream()
                 .filter(store -> store.application().hasSessions())
