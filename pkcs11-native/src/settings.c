@@ -197,7 +197,8 @@ static bool take(struct settings *settings, const struct config_file *values)
 {
     const char *written;
     const char *mode = above("FERROHSM_MODE", &values->mode, &written);
-    settings->plain = !values->odd && (values->profile.value[0] == '\0' || strcmp(values->profile.value, "default") == 0);
+    settings->plain = !values->odd && (values->profile.value[0] == '\0' || strcmp(values->profile.value, "default") == 0)
+        && strstr(settings->lines, "slots.new-mechanisms=false") == NULL;
     if (!values->relative || !os_working_folder(settings->folder)) {
         snprintf(settings->folder, sizeof settings->folder, "/");
     }

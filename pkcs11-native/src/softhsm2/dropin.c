@@ -128,7 +128,7 @@ bool settings_read(struct settings *settings)
 {
     struct stat folder;
     memset(settings, 0, sizeof *settings);
-    if (!find_product() || !softhsm2_config_read(&config) || stat(config.token_folder, &folder) != 0) {
+    if (!find_product() || (!offers_daemon && !softhsm2_config_read(&config)) || stat(config.token_folder, &folder) != 0) {
         return false;
     }
     if (strlen(config.token_folder) > LONGEST_FOLDER || strchr(config.token_folder, '\n') != NULL) {
@@ -156,6 +156,8 @@ bool settings_lack_store(const struct settings *settings)
 void dropin_offer_daemon(void)
 {
     offers_daemon = true;
+    /* It uses no token, and must outlast every token folder. */
+    strcpy(config.token_folder, "/");
 }
 
 /* A JVM in this process would read the user's own configuration, so only a private daemon will do. */

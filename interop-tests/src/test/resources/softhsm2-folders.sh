@@ -57,6 +57,7 @@ END
 use damaged/tokens
 shows two
 signs two
+ferrohsm "$(echo damaged/tokens/00000000-0000-0001-*)" backup create healthy
 use tokens
 
 # Putting the old folder back, as git does, neither doubles a token nor takes its new keys.
@@ -103,13 +104,19 @@ subfolder=$(echo restored/*)
 ferrohsm restored backup create backup
 ferrohsm restored store migrate
 rm "$subfolder/ferrohsm.token"
-ferrohsm "$subfolder" backup restore backup
+fails ferrohsm "$subfolder" backup restore backup
+# A restore that has failed can be repeated, also after a program has looked at the folder.
+mv "$subfolder/seal.key" .
+fails ferrohsm "$subfolder/ferrohsm.token" backup restore backup
+mv seal.key "$subfolder"
+shows
+ferrohsm "$subfolder/ferrohsm.token" backup restore backup
 signs seven
 fails ferrohsm restored backup restore backup 2>said
 grep 'into a subfolder without a token' said
 mkdir restored/again
 cp "$subfolder/seal.key" restored/again
-ferrohsm restored/again backup restore backup
+ferrohsm restored/again/ferrohsm.token backup restore backup
 shows seven seven
 ferrohsm restored doctor >said || true
 grep 'slots 0 and 1 have copies of one token' said

@@ -4,6 +4,7 @@ package org.ferrohsm.platform;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /** Who can use a file or folder besides its owner and the machine's administrators. */
 public interface Access {
@@ -30,4 +31,13 @@ public interface Access {
 
     /** The command that brings the file within the limit. */
     String remedy(Limit limit, String quotedPath);
+
+    /** Whether one of these files has an ACL on Linux, which only {@code ls} shows. */
+    public static boolean hasPosixAcl(Path... files) {
+        return Stream.of(files)
+                .anyMatch(file -> SystemProgram.answer(
+                                "/bin/ls", "-ldn", file.toAbsolutePath().toString())
+                        .filter(line -> line.startsWith("+", "-rwxrwxrwx".length()))
+                        .isPresent());
+    }
 }

@@ -132,7 +132,11 @@ public final class FolderApplication implements AutoCloseable {
                 return isForPeople ? List.of(0L) : List.of();
             }
             if (store == null) {
-                store = adopt(subfolder, HsmRuntime.open(config.forDropIn(DropInStore.ofToken(subfolder))));
+                store = adopt(
+                        subfolder,
+                        RuntimeOpener.openIfFilled(config.forDropIn(DropInStore.ofToken(subfolder)))
+                                .orElseThrow(() -> Fault.DEVICE_ERROR.because(
+                                        "its file is empty: repeat the restore, or remove the subfolder")));
             }
             problems.remove(subfolder);
             return store.tokenSlots();

@@ -14,8 +14,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ferrohsm.core.config.DropInStore;
-import org.ferrohsm.core.profile.ProfileRules;
 import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.platform.Access;
 import org.ferrohsm.platform.Accounts;
 import org.ferrohsm.platform.Durable;
 import org.ferrohsm.platform.OpenFolder;
@@ -74,13 +74,14 @@ record OldTokenFolder(HsmConfig config, Path tokenFolder) {
         }
     }
 
-    /** Only root can give the new subfolders to their owner. Others migrate only what that owner could still use, and what they can rename. */
+    /** Only root can give the new subfolders to their owner. Others migrate only what that owner could still use, and what they can rename. Java cannot copy an ACL, and its mask would become the rights of the group. */
     private boolean mayMigrate(Path old) throws IOException {
         Path database = old.resolve(DropInStore.OLD_FILE);
         String owner = Accounts.owning(old);
         boolean ownerLosesNothing =
                 owner.equals("uid:0") || (hasBit(old, WORLD_WRITE) && hasBit(database, WORLD_WRITE));
         return Stream.of(tokenFolder, old, database).allMatch(Files::isWritable)
+                && !Access.hasPosixAcl(old, database)
                 && (Accounts.isRoot()
                         || owner.equals(Accounts.current())
                         || (ownerLosesNothing && !hasBit(tokenFolder, STICKY)));
@@ -113,10 +114,9 @@ record OldTokenFolder(HsmConfig config, Path tokenFolder) {
     }
 
     private HsmRuntime readOnly(TokenStore store, Path path) {
-        HsmConfig own = config.forDropIn(DropInStore.ofToken(path));
-        Surroundings around = own.surroundings();
-        TokenStore rows = Stores.readOnlyCopy(store, path.toString());
-        return RuntimeOpener.open(own, rows, own.unsealer(), around.clock(), around::nanos, ProfileRules::of);
+        return RuntimeOpener.open(
+                config.forDropIn(DropInStore.ofToken(path)),
+                Stores.readOnlyCopy(store, path + " (of release 1.1.0, and not migrated: see `ferrohsm doctor`)"));
     }
 
     private void split(TokenStore store, OpenFolder old) throws IOException {

@@ -3,10 +3,12 @@
 package org.ferrohsm.core.boot;
 
 import java.time.Clock;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.profile.ProfileRules;
+import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.SealKeySource;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.core.token.Transactions;
@@ -19,6 +21,26 @@ final class RuntimeOpener {
 
     static HsmRuntime open(HsmConfig config, SealKeySource seals, Clock clock, LongSupplier nanos) {
         return open(config, StoreOpener.open(config, clock, nanos), seals, clock, nanos, ProfileRules::of);
+    }
+
+    /** Empty for a store without a root key, such as one that a restore has yet to fill. It stays as it is. */
+    static Optional<HsmRuntime> openIfFilled(HsmConfig config) {
+        TokenStore raw = config.openStore();
+        boolean isFilled = false;
+        try {
+            isFilled = raw.read(RootKey::find).isPresent();
+            return isFilled ? Optional.of(open(config, raw)) : Optional.empty();
+        } finally {
+            if (!isFilled) {
+                raw.close();
+            }
+        }
+    }
+
+    /** Takes {@code raw} over, with the configuration's seals and clocks. */
+    static HsmRuntime open(HsmConfig config, TokenStore raw) {
+        Surroundings around = config.surroundings();
+        return open(config, raw, config.unsealer(), around.clock(), around::nanos, ProfileRules::of);
     }
 
     /** Takes {@code raw} over. Tests give it a store of their own, or other rules for each profile. */

@@ -103,7 +103,9 @@ final class StoreOpener {
                 Stores.createTokenFile(dropIn.database());
             } catch (IOException e) {
                 throw Fault.DEVICE_ERROR.because(
-                        "cannot create " + dropIn.database() + " (" + e + "): check its folder's permissions", e);
+                        "cannot create " + dropIn.database() + " (" + e
+                                + "): check the space and the permissions of its folder",
+                        e);
             }
         }
         return config.openStore();

@@ -5,10 +5,13 @@ package org.ferrohsm.core.governance;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.core.profile.Profile;
+import org.ferrohsm.core.token.Initialisation;
 import org.ferrohsm.core.token.TokenDescription;
 import org.ferrohsm.store.api.StoreWriter;
 
@@ -50,7 +53,8 @@ public record TokenRemoval(Governance governance) {
     }
 
     /** Removes a token without its quorum, from a copy of a store whose other copy keeps it. */
-    public void removeFromCopy(TokenDescription token, Requester requester) {
+    public void removeFromCopy(UUID id, int slot, String label, Requester requester) {
+        TokenDescription token = new TokenDescription(id, slot, label, new Initialisation(Profile.COMPAT, 0));
         governance.store().write(tx -> {
             erase(tx, token, requester);
             return true;

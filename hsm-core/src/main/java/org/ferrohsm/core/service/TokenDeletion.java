@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.service;
 
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.TokenRemoval;
@@ -48,10 +50,16 @@ public record TokenDeletion(Slots slots, TokenAdmin admin, TokenRemoval removal,
 
     /** Splits a drop-in's store of release 1.1.0: each token gets a copy of it, from which this removes the others. No interface leads here. */
     public void keepOnly(Application application, long slot) {
-        slots.tokens()
-                .filter(token -> token.slot() != slot)
-                .toList()
-                .forEach(token -> removal.removeFromCopy(token, Gate.requester(application)));
+        Map<Long, TokenDescription> sound =
+                slots.tokens().collect(Collectors.toMap(token -> (long) token.slot(), token -> token));
+        slots.contents().forEach((other, token) -> {
+            if (other != slot && token.isPresent()) {
+                // A damaged row has no label, and must go too.
+                TokenDescription found = sound.get(other);
+                removal.removeFromCopy(
+                        token.get(), other.intValue(), found == null ? "" : found.label(), Gate.requester(application));
+            }
+        });
     }
 
     /** For the SO of a token that was created for a change that has been refused. Returns whether it is gone. */

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.text.ShellCommand;
+import org.ferrohsm.platform.Accounts;
 import org.ferrohsm.platform.Host;
 import org.ferrohsm.platform.Locations;
 
@@ -74,15 +75,18 @@ public record DropInStore(Path tokenFolder, Path folder, boolean isWhole) {
         if (!url.startsWith(SCHEME)) {
             return Optional.empty();
         }
-        Path folder = Locations.parse(url.substring(SCHEME.length()))
-                .filter(path -> !url.equals(SCHEME) && Files.isDirectory(path))
+        Path named = Locations.parse(url.substring(SCHEME.length()))
+                .filter(path -> !url.equals(SCHEME))
+                .map(Path::toAbsolutePath)
+                .filter(path -> Files.isDirectory(path.endsWith(TOKEN_FILE) ? path.resolveSibling("") : path))
                 .orElseThrow(() -> Fault.ARGUMENTS_BAD.because("the store " + url
-                        + " names no folder: write directories.tokendir of softhsm2.conf after the colon"))
-                .toAbsolutePath();
+                        + " names no folder: write directories.tokendir of softhsm2.conf after the colon"));
+        // A token file can be named before it exists, for a restore.
+        boolean isFile = named.endsWith(TOKEN_FILE);
+        Path folder = isFile ? named.resolveSibling("") : named;
         DropInStore store = new DropInStore(folder);
         List<Path> tokens = store.tokens();
-        // A subfolder that has only a seal key is where a backup is to be restored.
-        if (tokens.isEmpty() && !store.hasOldStore() && (isToken(folder) || Files.exists(folder.resolve("seal.key")))) {
+        if (isFile || (tokens.isEmpty() && isToken(folder))) {
             store = ofToken(folder);
         } else if (tokens.size() == 1 && !store.hasOldStore()) {
             store = new DropInStore(folder, tokens.get(0), true);
@@ -135,12 +139,21 @@ public record DropInStore(Path tokenFolder, Path folder, boolean isWhole) {
         return (folder.endsWith(OLD_FOLDER) ? "sqlite:" : "tokenfile:") + database();
     }
 
-    /** Fails unless a backup can be restored here without a token in its way. */
+    /** Fails unless programs would see a token that is restored here, and its owner could use it. */
     public void requirePlaceToRestore() {
-        if (isWhole && !tokens().isEmpty()) {
-            throw Fault.ARGUMENTS_BAD.because("each token in " + tokenFolder
-                    + " has a store of its own: put the backup's seal.key into a subfolder without a token, and name that with --store "
-                    + SCHEME + "SUBFOLDER");
+        if (isWhole && (!tokens().isEmpty() || Files.exists(tokenFolder.resolve("seal.key")))) {
+            throw Fault.ARGUMENTS_BAD.because(
+                    "each token of the drop-in has a store of its own: put the backup's seal.key into a"
+                            + " subfolder without a token, and restore with --store " + SCHEME + "SUBFOLDER/"
+                            + TOKEN_FILE);
+        }
+        try {
+            if (!isWhole && !Accounts.owning(folder).equals(Accounts.current())) {
+                throw Fault.ARGUMENTS_BAD.because(folder
+                        + " belongs to another user, who could not use the restored token: restore as that user");
+            }
+        } catch (IOException e) {
+            throw Fault.DEVICE_ERROR.because("cannot read the owner of " + folder + " (" + e + ")", e);
         }
     }
 

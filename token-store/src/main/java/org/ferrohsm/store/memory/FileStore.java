@@ -75,8 +75,12 @@ public final class FileStore extends SnapshotStore {
 
     /** Creates a file without rows, in a folder that only this user can write to. */
     public static void create(Path file) throws IOException {
-        try (FileChannel created = PrivateFiles.create(file)) {
+        FileChannel created = PrivateFiles.create(file);
+        try (created) {
             new TokenFile(created).begin();
+        } catch (IOException e) {
+            Files.deleteIfExists(file);
+            throw e;
         }
     }
 

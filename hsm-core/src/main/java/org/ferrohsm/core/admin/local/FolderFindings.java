@@ -13,6 +13,7 @@ import org.ferrohsm.core.admin.FindingOperations.Finding;
 import org.ferrohsm.core.admin.FindingOperations.Level;
 import org.ferrohsm.core.boot.FolderApplication;
 import org.ferrohsm.core.boot.FolderApplication.Part;
+import org.ferrohsm.core.config.DropInStore;
 import org.ferrohsm.core.fault.HsmException;
 
 /** The findings of all stores in a token folder, in terms of the folder's slots. */
@@ -27,6 +28,14 @@ record FolderFindings(FolderApplication folder) {
                     Level.ERROR,
                     String.valueOf(problem.getMessage()),
                     "programs do not see it until you have repaired it"));
+        }
+        if (folder.folder().hasOldStore()) {
+            findings.add(own(
+                    Level.WARNING,
+                    "the tokens of release 1.1.0 in " + DropInStore.OLD_FOLDER
+                            + " are not migrated, so they cannot be changed",
+                    "end the programs of 1.1.0, remove any ACL from that subfolder, and list the tokens once as its owner"
+                            + " or as root, with write access and room on the disk"));
         }
         Map<UUID, Long> slots = new HashMap<>();
         for (Part store : folder.stores()) {
