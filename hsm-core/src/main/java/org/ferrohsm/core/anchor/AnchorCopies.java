@@ -171,7 +171,7 @@ public final class AnchorCopies {
             } catch (IOException e) {
                 throw Fault.ARGUMENTS_BAD.because(
                         "cannot read " + path + ": "
-                                + (Files.isDirectory(path) ? why(e) : "check its path and permissions"),
+                                + (Files.isDirectory(whole) ? why(e) : "check its path and permissions"),
                         e);
             }
         }

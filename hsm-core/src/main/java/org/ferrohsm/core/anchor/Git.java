@@ -7,11 +7,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
@@ -56,14 +59,28 @@ final class Git {
     private static final int MAX_OUTPUT = 4096;
     private static final int SECONDS_TO_END = 5;
 
+    /** In a working tree or a bare repository, what can name a program. */
+    private static final List<String> PLACES_OF_CODE = List.of(".git", ".git/config", ".git/hooks", "config", "hooks");
+
     private final Path repository;
+    private final Path guarded;
     private final @Nullable Endpoint remote;
     private final Proxies proxies;
 
     Git(Path repository, @Nullable Endpoint remote, Proxies proxies) {
+        this(repository, repository, remote, proxies);
+    }
+
+    private Git(Path repository, Path guarded, @Nullable Endpoint remote, Proxies proxies) {
         this.proxies = proxies;
         this.repository = repository;
+        this.guarded = guarded;
         this.remote = remote;
+    }
+
+    /** For a clone in a private folder, where it does not matter which modes the umask gave it. */
+    static Git ofScratch(Path clone, @Nullable Endpoint remote, Proxies proxies) {
+        return new Git(clone, clone.resolveSibling(""), remote, proxies);
     }
 
     /** Returns what git printed. It runs until this thread is interrupted. */
@@ -121,7 +138,50 @@ final class Git {
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command);
         prepare(builder.environment());
+        if (Accounts.isRoot()) {
+            builder.environment().put("GIT_CEILING_DIRECTORIES", ceiling().toString());
+            if (remote != null && command.contains(remote.url())) {
+                String path = remote.url().replaceFirst("^file://", "");
+                if (!path.matches("[^/]*:.*")) {
+                    requireRoots(repository.resolve(path));
+                }
+            }
+        }
         return builder;
+    }
+
+    /**
+     * Where root's git must end its search upwards for the repository. git itself only asks who owns a folder, so it would take
+     * /tmp for a bare repository of root's.
+     */
+    private Path ceiling() throws IOException {
+        Path top = requireRoots(guarded);
+        while (top.getParent() != null
+                && Files.notExists(top.resolve(".git"))
+                && Files.notExists(top.resolve("HEAD"))
+                && OtherAccounts.wayToChange(top.getParent()).isEmpty()) {
+            top = requireRoots(top.getParent());
+        }
+        return Objects.requireNonNullElse(top.getParent(), top);
+    }
+
+    /** Returns the real path. For a folder that is missing, the one in which it could appear counts. */
+    private static Path requireRoots(Path repository) throws IOException {
+        Path folder = repository.toAbsolutePath();
+        while (!Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
+            folder = Objects.requireNonNull(folder.getParent());
+        }
+        Optional<String> way = Stream.concat(
+                        Stream.of(folder),
+                        PLACES_OF_CODE.stream().map(folder::resolve).filter(Files::exists))
+                .flatMap(path -> OtherAccounts.wayToChange(path).stream())
+                .findFirst();
+        if (way.isPresent()) {
+            throw new IOException(
+                    "root does not run git in " + repository + ", because a repository can start code, and " + way.get()
+                            + ": run this as the repository's owner, or use a clone that only root can change");
+        }
+        return folder.toRealPath();
     }
 
     private String run(

@@ -42,7 +42,10 @@ record GitCopy(
     /** Reads a repository in place. {@code scratch} is an empty folder, which stays the caller's. */
     static GitCopy of(Path repository, Path scratch, Proxies proxies)
             throws IOException, InterruptedException, AnchorException {
-        Git git = new Git(repository, null, proxies);
+        return whole(new Git(repository, null, proxies), scratch);
+    }
+
+    private static GitCopy whole(Git git, Path scratch) throws IOException, InterruptedException, AnchorException {
         if (GitHistory.isShallow(git)) {
             throw new AnchorException("it is a shallow clone: run `git fetch --unshallow` in it", null);
         }
@@ -72,7 +75,7 @@ record GitCopy(
                     "--",
                     url,
                     clone.toString());
-            return of(clone, scratch, proxies);
+            return whole(Git.ofScratch(clone, null, proxies), scratch);
         }
         // git refuses a shallow repository as a reference.
         own.run(
@@ -83,7 +86,7 @@ record GitCopy(
                 clone.toString());
         Files.writeString(clone.resolve("objects/info/alternates"), gitPath(own, tree, "objects") + "\n");
         Files.copy(gitPath(own, tree, "shallow"), clone.resolve("shallow"));
-        Git git = new Git(clone, remote, proxies);
+        Git git = Git.ofScratch(clone, remote, proxies);
         String server = url.contains(":") ? url : tree.resolve(url).toString();
         git.run(
                 FETCH_LIMIT,

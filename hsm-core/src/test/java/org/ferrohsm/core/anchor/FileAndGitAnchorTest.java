@@ -7,9 +7,11 @@ import static org.ferrohsm.core.anchor.AnchoredLog.size;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.ferrohsm.audit.log.AnchorException;
 import org.ferrohsm.audit.log.Anchoring;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
@@ -234,6 +237,31 @@ class FileAndGitAnchorTest {
         environment.put("SUDO_UID", "4242");
         git.prepare(environment);
         assertEquals(128, status.start().waitFor());
+    }
+
+    private static void assertRootRefuses(String way, Git git, String... arguments) {
+        String message = String.valueOf(
+                assertThrows(IOException.class, () -> git.run(arguments)).getMessage());
+        assertTrue(message.contains(way) && message.contains("run this as the repository's owner"), message);
+    }
+
+    @Test
+    void root_runs_git_in_no_repository_that_another_account_can_change() throws Exception {
+        assumeTrue(Accounts.isRoot());
+        git(folder, "init", "--quiet", "--bare", "open");
+        git(folder, "init", "--quiet", "own");
+        Path open = folder.toRealPath().resolve("open");
+        Files.setAttribute(open, "unix:mode", Integer.parseInt("1777", 8));
+        assertRootRefuses("other users can write to " + open, new Git(open, null, Proxies.NONE), "rev-parse");
+        Git below = new Git(Files.createDirectory(open.resolve("below")), null, Proxies.NONE);
+        assertThrows(AnchorException.class, () -> below.run("rev-parse"));
+
+        Path inner = Files.createDirectory(folder.resolve("own/inner"));
+        Git own = new Git(inner, GitAnchor.endpoint("file://" + open), Proxies.NONE);
+        assertEquals("inner/", own.run("rev-parse", "--show-prefix"));
+        assertRootRefuses("other users can write to " + open, own, "ls-remote", "file://" + open);
+        Accounts.give(folder.resolve("own/.git/config"), "uid:4242");
+        assertRootRefuses("config belongs to uid:4242", own, "rev-parse");
     }
 
     @Test

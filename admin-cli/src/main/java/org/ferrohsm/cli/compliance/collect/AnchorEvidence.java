@@ -17,6 +17,7 @@ import org.ferrohsm.cli.compliance.control.Words;
 import org.ferrohsm.core.admin.AuditOperations.AnchorStatus;
 import org.ferrohsm.core.admin.StoreOperations;
 import org.ferrohsm.core.anchor.AnchorCopies;
+import org.ferrohsm.core.remote.ForeignText;
 
 /**
  * What stands between the log and a rollback. Why an anchor is away or was not read can name a credential, and stays out.
@@ -61,7 +62,10 @@ record AnchorEvidence(Scope scope, List<AnchorStatus> configured) {
                     || (copiesWereGiven && anchor.name().matches("(s3|witness)-.*"));
             Row row = fact("anchor not read", anchor.name());
             if (!isExplained) {
-                missing(row, "The anchor " + anchor.name() + " was not read, so the log was not compared with it.");
+                missing(
+                        row,
+                        "The anchor " + anchor.name() + " was not read, so the log was not compared with it"
+                                + (anchor.failed() ? ": " + ForeignText.withFullStop(anchor.why()) : "."));
             }
         }
         List<VerifyReport.Comparison> confirming =
