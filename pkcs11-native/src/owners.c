@@ -4,6 +4,7 @@
 
 #include <limits.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
@@ -63,12 +64,11 @@ bool others_own(const char *file)
     return false;
 }
 
-bool others_can_make_socket(const char *socket)
+/* Shortens the path. */
+static bool can_make_socket_in(char *path)
 {
-    char path[PATH_MAX];
     struct stat found;
-    snprintf(path, sizeof path, "%s", socket);
-    bool more = go_up(path);
+    bool more = *path != '\0';
     if (world_writable(path)) {
         return true;
     }
@@ -81,4 +81,13 @@ bool others_can_make_socket(const char *socket)
         }
     }
     return false;
+}
+
+bool others_can_make_socket(const char *socket)
+{
+    char path[PATH_MAX];
+    char real[PATH_MAX];
+    snprintf(path, sizeof path, "%s", socket);
+    go_up(path);
+    return (realpath(path, real) != NULL && can_make_socket_in(real)) || can_make_socket_in(path);
 }

@@ -46,7 +46,7 @@ public final class OtherAccounts {
             }
             // The sticky bit protects what is in a folder, but others can move a file of root's into it from their own.
             if (isWritableByOther(folder) && !(has(folder, STICKY) && Files.isDirectory(entry, NOFOLLOW_LINKS))) {
-                return Optional.of("other users can write to " + folder);
+                return Optional.of(writers(folder));
             }
             if (Files.isSymbolicLink(entry)) {
                 Path target = folder.resolve(Files.readSymbolicLink(entry));
@@ -62,7 +62,11 @@ public final class OtherAccounts {
             }
             folder = entry;
         }
-        return isWritableByOther(folder) ? Optional.of("other users can write to " + folder) : Optional.empty();
+        return isWritableByOther(folder) ? Optional.of(writers(folder)) : Optional.empty();
+    }
+
+    private static String writers(Path path) throws IOException {
+        return "other users can write to " + path + (has(path, WORLD_WRITE) ? "" : " (chmod g-w ends that)");
     }
 
     /**
@@ -70,7 +74,15 @@ public final class OtherAccounts {
      * to the account that it was given to, as /run/ferrohsm can to the daemon's.
      */
     public static boolean canMakeSocket(Path socket) {
-        Path own = socket.toAbsolutePath().getParent();
+        Path own = socket.toAbsolutePath().resolveSibling("");
+        try {
+            return canMakeSocketIn(own) || canMakeSocketIn(own.toRealPath());
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static boolean canMakeSocketIn(Path own) {
         for (Path folder = own; folder != null && folder.getParent() != null; folder = folder.getParent()) {
             boolean anyoneCanMake = isWorldWritable(folder.getParent());
             try {
@@ -83,7 +95,7 @@ public final class OtherAccounts {
                 }
             }
         }
-        return own != null && isWorldWritable(own);
+        return isWorldWritable(own);
     }
 
     private static boolean isOwnedByOther(Path path) throws IOException {
@@ -102,12 +114,9 @@ public final class OtherAccounts {
         }
     }
 
-    /** Root's own group counts as root. Kubernetes gives its volumes every permission, and mounts them read-only. */
+    /** Root's own group counts too, since its bits can be an ACL's mask. Kubernetes gives its volumes every permission, and mounts them read-only. */
     private static boolean isWritableByOther(Path path) throws IOException {
-        return (has(path, WORLD_WRITE)
-                        || (has(path, GROUP_WRITE)
-                                && !Files.getAttribute(path, "unix:gid").equals(0)))
-                && !isOnReadOnlyMount(path);
+        return has(path, WORLD_WRITE | GROUP_WRITE) && !isOnReadOnlyMount(path);
     }
 
     private static boolean isWorldWritable(Path folder) {

@@ -49,12 +49,10 @@ class OtherAccountsTest {
     }
 
     @Test
-    void others_can_write_through_any_group_but_roots() throws IOException {
+    void others_can_write_through_any_group_since_its_bits_may_be_the_mask_of_an_acl() throws IOException {
         for (Path open : List.of(file, inner, folder)) {
             chmod(open, "775");
-            assertEquals("none", way(file));
-            Files.setAttribute(open, "unix:gid", 4242);
-            assertEquals("other users can write to " + open, way(file));
+            assertEquals("other users can write to " + open + " (chmod g-w ends that)", way(file));
             chmod(open, "755");
         }
     }
@@ -95,6 +93,16 @@ class OtherAccountsTest {
         Accounts.give(inner, "uid:4242");
         assertFalse(OtherAccounts.canMakeSocket(socket));
         Accounts.give(folder, "uid:4242");
+        assertTrue(OtherAccounts.canMakeSocket(socket));
+    }
+
+    @Test
+    void a_link_of_roots_does_not_hide_whose_folder_has_the_socket() throws IOException {
+        assumeTrue(Host.isLinux());
+        Files.createDirectory(inner.resolve("own"));
+        Path socket = Files.createSymbolicLink(folder.resolve("link"), inner).resolve("own/daemon.sock");
+        assertFalse(OtherAccounts.canMakeSocket(socket));
+        Accounts.give(inner, "uid:4242");
         assertTrue(OtherAccounts.canMakeSocket(socket));
     }
 
