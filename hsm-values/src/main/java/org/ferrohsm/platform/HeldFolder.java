@@ -67,9 +67,12 @@ public final class HeldFolder implements Closeable {
     @SuppressWarnings("StreamResourceLeak") // The result closes it.
     private static HeldFolder open(Path folder, int linksLeft) throws IOException {
         Path above = folder.getParent();
-        if (above == null) {
-            if (Files.newDirectoryStream(folder) instanceof SecureDirectoryStream<Path> top) {
-                return new HeldFolder(folder, top);
+        // What no other account can replace is opened by path, since root may be unable to list the folders above it.
+        if (above == null
+                || (OtherAccounts.wayToChange(above).isEmpty() && Files.isDirectory(folder, NOFOLLOW_LINKS))) {
+            Path real = folder.toRealPath();
+            if (Files.newDirectoryStream(real) instanceof SecureDirectoryStream<Path> top) {
+                return new HeldFolder(real, top);
             }
             throw new FileSystemException(folder.toString(), null, "this Java cannot hold a folder open");
         }
