@@ -123,6 +123,7 @@ static void take_store(struct settings *settings, const struct config_file *valu
     const char *written;
     const char *url = above("FERROHSM_STORE", &values->store, &written);
     settings->store_named = environment_value("FERROHSM_STORE") != NULL;
+    settings->store_set = *url != '\0';
     bool in_named_file = settings->named_file[0] != '\0' && *url != '\0';
     settings->keeps_tokens = environment_value("SOFTHSM2_CONF") != NULL && !settings->store_named && !in_named_file;
     if (*url == '\0') {

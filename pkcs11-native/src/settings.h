@@ -32,6 +32,8 @@ struct settings {
     /* The store's URL, with an absolute path; whether FERROHSM_STORE names it. */
     char store[PATH_MAX];
     bool store_named;
+    /* Whether that variable or the file names it. */
+    bool store_set;
     /* FERROHSM_STORE for a private daemon, or empty. */
     char store_variable[PATH_MAX];
     /* Whether SOFTHSM2_CONF is set, and the environment does not say where the tokens are: see keeptokens.h. */

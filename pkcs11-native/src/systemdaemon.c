@@ -101,8 +101,15 @@ enum system_daemon system_daemon_open(const struct settings *settings)
         const char *path = settings->sockets[i];
         /* PINs go to the socket, and sudo can keep its caller's XDG_RUNTIME_DIR. */
         if (!settings->socket_named && others_can_make_socket(path)) {
-            if (access(path, F_OK) == 0) {
-                debug("the default socket %s is not used, because another user could have made it: if you trust it, name it in FERROHSM_SOCKET", path);
+            if (access(path, F_OK) != 0) {
+                continue;
+            }
+            /* The last socket is the machine's. A store that nobody has named must not take the place of that daemon's. */
+            bool fails = i == settings->socket_count - 1 && settings->mode == MODE_AUTO && !settings->store_set;
+            debug("the default socket %s is not used, because another user could have made it: if you trust it, name it in FERROHSM_SOCKET%s",
+                path, fails ? "; for a store of your own, set FERROHSM_STORE, or mode = embedded" : "");
+            if (fails) {
+                return SYSTEM_DAEMON_SILENT;
             }
             continue;
         }

@@ -9,7 +9,7 @@ enum system_daemon {
     SYSTEM_DAEMON_SERVES,
     SYSTEM_DAEMON_ABSENT,
     SYSTEM_DAEMON_FOREIGN, /* there is one, for other users */
-    SYSTEM_DAEMON_SILENT  /* there is one, and it does not answer */
+    SYSTEM_DAEMON_SILENT  /* there is one, and it does not answer or cannot be trusted */
 };
 
 /* Connects to a daemon that an administrator runs, at the sockets in `settings`. */

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.ferrohsm.interop.fixture.Daemon;
 import org.ferrohsm.interop.fixture.Home;
 import org.ferrohsm.interop.fixture.Outcome;
@@ -102,6 +103,9 @@ class OtherAccountsIT {
             bothClientsSay("served");
             home.run("chown", "-R", OTHER, "runtime").succeeded();
             bothClientsSay("the default socket " + socket + " is not used, because another user could have made it");
+            Path link = Files.createSymbolicLink(folder.resolve("link"), Path.of("runtime"));
+            home.with("XDG_RUNTIME_DIR", link.toString());
+            bothClientsSay("the default socket " + link + "/ferrohsm/daemon.sock is not used");
             home.with("FERROHSM_SOCKET", socket.toString());
             bothClientsSay("served");
 
@@ -111,23 +115,54 @@ class OtherAccountsIT {
             bothClientsSay("served");
             home.run("chmod", "1777", "machine").succeeded();
             bothClientsSay("the default socket /run/ferrohsm/daemon.sock is not used");
+            home.with("FERROHSM_MODE", "auto");
+            bothClientsSay("name it in FERROHSM_SOCKET; for a store of your own, set FERROHSM_STORE");
             assertEquals(143, daemon.terminate());
+        }
+        Files.writeString(folder.resolve("conf"), "store = memory:\n");
+        home.with("FERROHSM_CONF", folder.resolve("conf").toString());
+        bothClients().forEach(Outcome::succeeded);
+    }
+
+    @Test
+    void root_works_below_a_folder_that_it_can_enter_but_not_list() {
+        assumeTrue(home.run("unshare", "--map-root-user", "true").exit() == 0);
+        home.run(
+                        "sh",
+                        "-c",
+                        "mkdir -p homes/own && chown 65534 homes && chmod 711 homes && echo serve.folder = $PWD/homes/own >conf")
+                .succeeded();
+        home.with("FERROHSM_CONF", folder.resolve("conf").toString())
+                .with("FERROHSM_MODE", "embedded")
+                .with("PIN", "97531864")
+                .with("URL", "https://hooks.example/x");
+        home.ferrohsm("token", "init", "--label", "a", "--so-pin", "env:PIN", "--pin", "env:PIN")
+                .succeeded();
+        home.run(
+                        "sh",
+                        "-c",
+                        "unshare --map-root-user \"$0\" webhook add w --format json --url env:URL --so-pin env:PIN",
+                        home.product().command().toString())
+                .succeeded();
+    }
+
+    private void bothClientsSay(String words) {
+        for (Outcome outcome : bothClients()) {
+            assertEquals(words.equals("served"), outcome.says(words).exit() == 0, outcome::toString);
         }
     }
 
     /** The library and the command, which see the folder {@code machine} as /run. */
-    private void bothClientsSay(String words) {
-        for (String client : List.of("pkcs11-tool --module \"$0\" -L", "\"$1\" token list")) {
-            Outcome outcome = home.run(
-                            "unshare",
-                            "--mount",
-                            "sh",
-                            "-c",
-                            "mount -n --bind machine /run && " + client,
-                            home.product().library().toString(),
-                            home.product().command().toString())
-                    .says(words);
-            assertEquals(words.equals("served"), outcome.exit() == 0, outcome::toString);
-        }
+    private List<Outcome> bothClients() {
+        return Stream.of("pkcs11-tool --module \"$0\" -L", "\"$1\" token list")
+                .map(client -> home.run(
+                        "unshare",
+                        "--mount",
+                        "sh",
+                        "-c",
+                        "mount -n --bind machine /run && " + client,
+                        home.product().library().toString(),
+                        home.product().command().toString()))
+                .toList();
     }
 }

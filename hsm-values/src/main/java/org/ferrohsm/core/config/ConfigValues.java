@@ -215,7 +215,7 @@ public final class ConfigValues {
         Path first = path(ConfigKey.DAEMON_SOCKET);
         return values.containsKey(ConfigKey.DAEMON_SOCKET)
                 ? List.of(first)
-                : DefaultSockets.of(first, MACHINE_SOCKET, value(ConfigKey.MODE).equals("daemon"));
+                : DefaultSockets.of(first, MACHINE_SOCKET, value(ConfigKey.MODE), isSet(ConfigKey.STORE));
     }
 
     /** The file of a network client, if this machine is one. */
