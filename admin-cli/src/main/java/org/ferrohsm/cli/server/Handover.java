@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.cli.command.Hsm;
@@ -17,6 +18,7 @@ import org.ferrohsm.cli.server.InitState.Item;
 import org.ferrohsm.cli.setup.Questions;
 import org.ferrohsm.cli.store.SealSecrets;
 import org.ferrohsm.core.admin.AuditOperations;
+import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.secret.SecretBytes;
@@ -146,7 +148,16 @@ record Handover(ServerSystem system, HsmConfig config, InitState state) {
                         : List.of());
     }
 
-    void write(Hsm daemon) {
+    /** {@code warnings} gets what the safe lacks, which its README says too. */
+    void write(Hsm daemon, Consumer<String> warnings) {
+        Safekeeping keep = Safekeeping.of(daemon.admin().seals());
+        List<String> gaps = keep.seals().stream()
+                .filter(SealOperations.Recovery::lacksFile)
+                .map(
+                        seal -> "Warning: the new safe lacks a file. The seal " + seal.name() + " " + seal.needs()
+                                + ". Keep the earlier safe until you have put that file in place and run `ferrohsm server init --out FOLDER`.")
+                .toList();
+        gaps.forEach(warnings);
         AuditOperations.SignedCheckpoint checkpoint = daemon.admin().audit().checkpoint();
         byte[] publicKeys = (String.join("\n", checkpoint.keys()) + "\n").getBytes(UTF_8);
         Credential credential = new Credential(system);
@@ -158,7 +169,7 @@ record Handover(ServerSystem system, HsmConfig config, InitState state) {
                 .write(
                         system,
                         config,
-                        Safekeeping.of(daemon.admin().seals()).files(),
+                        keep.files(),
                         credential.exists() ? Optional.of(credential.read()) : Optional.empty());
         Disk.writeSecret(folder().resolve(SAFE).resolve(CHECKPOINT_KEYS), publicKeys);
         List<Path> keys = verificationKeys();
@@ -173,7 +184,9 @@ record Handover(ServerSystem system, HsmConfig config, InitState state) {
                 .forEach(file -> Disk.writePublic(folder().resolve(AUTHORITY), ofService.read(file)));
         Disk.writeSecret(
                 folder().resolve(README),
-                TEXT.formatted(config.value(ConfigKey.SERVE_URL)).getBytes(UTF_8));
+                (TEXT.formatted(config.value(ConfigKey.SERVE_URL))
+                                + gaps.stream().map(gap -> "\n" + gap + "\n").collect(Collectors.joining()))
+                        .getBytes(UTF_8));
         state.set(
                         Item.AUDIT_KEYS,
                         keys.stream()

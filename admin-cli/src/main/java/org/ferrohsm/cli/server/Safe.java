@@ -138,10 +138,19 @@ record Safe(Path folder, Layout layout) {
                 wanted.files.put(file, TextFile.bytes(Disk.target(copy)));
             } else {
                 wanted.warnings.add(
-                        file + " is outside the server's folders, so it is not put back. If a seal needs it," + " copy "
-                                + copy + " there, and let " + Layout.DAEMON_USER + " read it.");
+                        file + " is outside the server's folders, so it is not put back. If a seal needs it, copy "
+                                + copy + " there, and let " + Layout.DAEMON_USER
+                                + " read it. Do that first, or the new safe will lack it too.");
             }
         }
+        Path seals = config.values().path(ConfigKey.SEAL_FOLDER);
+        wanted.configsIn(seals).stream()
+                .filter(seal ->
+                        seal.get("type").equals("file") && seal.get("path").startsWith("/"))
+                .map(seal -> Path.of(seal.get("path")))
+                .filter(key -> Files.notExists(key) && Files.notExists(copyOf(key)))
+                .forEach(key -> wanted.warnings.add("A seal's key file, " + key
+                        + ", is neither here nor in the safe. Put it there first, or the new safe will lack it too."));
         Path credential = folder.resolve(SealSecrets.CREDENTIAL);
         if (Files.exists(credential)) {
             wanted.credential = Optional.of(TextFile.bytes(credential));

@@ -69,7 +69,9 @@ final class ServerPlan {
         }
         planUnits(machine);
         if (state.has(Item.HANDOVER) && !state.has(Item.WRITTEN)) {
-            steps.add(withDaemon("Write what must leave this machine to " + handover.folder() + ".", handover::write));
+            steps.add(withDaemon(
+                    "Write what must leave this machine to " + handover.folder() + ".",
+                    daemon -> handover.write(daemon, next::add)));
         }
     }
 

@@ -79,7 +79,14 @@ public interface SealOperations {
      * @param portable whether it can do so on another machine
      * @param files those of which the operator has to keep a copy
      */
-    record Recovery(String name, boolean portable, String needs, List<String> files) {}
+    record Recovery(String name, boolean portable, String needs, List<String> files) {
+        /** Follows the name of a file in {@code needs} that is not among {@code files}. */
+        public static final String MISSING = " (missing on this machine)";
+
+        public boolean lacksFile() {
+            return needs.contains(MISSING);
+        }
+    }
 
     Status status();
 

@@ -284,7 +284,7 @@ public final class SealProviders {
                     slot.name(),
                     true,
                     files.stream()
-                            .map(file -> file + (Files.exists(file) ? "" : " (missing on this machine)"))
+                            .map(file -> file + (Files.exists(file) ? "" : SealOperations.Recovery.MISSING))
                             .collect(Collectors.joining(", ", "needs " + device, "")),
                     files.stream().filter(Files::exists).map(Path::toString).toList());
         } catch (HsmException e) {
