@@ -2,11 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.server;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFileAttributes;
-import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ferrohsm.cli.command.TextFile;
@@ -43,6 +40,7 @@ record AccountFiles(ServerSystem system, String user) {
         system.require(
                 "find",
                 home() + "/.",
+                "-ignore_readdir_race",
                 "!",
                 "-type",
                 "l",
@@ -60,17 +58,9 @@ record AccountFiles(ServerSystem system, String user) {
 
     /** Whether the daemon or the service can change where a path leads. */
     boolean isExposed(Path path) {
-        List<String> accounts = List.of(Layout.DAEMON_USER, Layout.SERVICE_USER);
         for (Path each = path.getParent(); each != null; each = each.getParent()) {
-            try {
-                PosixFileAttributes folder = Files.readAttributes(each, PosixFileAttributes.class);
-                if (accounts.contains(folder.owner().getName())
-                        || (accounts.contains(folder.group().getName())
-                                && folder.permissions().contains(PosixFilePermission.GROUP_WRITE))) {
-                    return true;
-                }
-            } catch (IOException e) {
-                // It is yet to be created, so the folders above it decide.
+            if (system.isAccountsFolder(each)) {
+                return true;
             }
         }
         return path.startsWith(home());

@@ -74,6 +74,11 @@ final class LinuxSystem implements ServerSystem {
         return find(program).isPresent();
     }
 
+    @Override
+    public String variable(String name) {
+        return invocation.environment().getOrDefault(name, "");
+    }
+
     private static Optional<Path> find(String program) {
         return Stream.of(SYSTEM_PATH.split(":", -1))
                 .map(folder -> Path.of(folder, program))

@@ -60,7 +60,7 @@ record PlaceSetup(ServerSystem system, HsmConfig config) {
                     + " to replace that store's machine, or name an empty folder");
         }
         return new Step("Give " + folder + " to the daemon, for its backups.", () -> {
-            if (!isInHome(folder)) {
+            if (!isExposed(folder)) {
                 setUp(place);
                 new AccountSetup(system).give(folder, Layout.DAEMON_USER);
             } else if (Files.notExists(marker)) {
@@ -79,8 +79,8 @@ record PlaceSetup(ServerSystem system, HsmConfig config) {
         }
     }
 
-    private boolean isInHome(Path path) {
-        return path.startsWith(system.layout().home());
+    private boolean isExposed(Path path) {
+        return AccountFiles.ofDaemon(system).isExposed(path);
     }
 
     private Step file(Path file) {
@@ -91,7 +91,7 @@ record PlaceSetup(ServerSystem system, HsmConfig config) {
         return new Step("Give " + file + " to the daemon, for the log's checkpoints.", () -> {
             if (Files.notExists(file)) {
                 AccountFiles.ofDaemon(system).write(file, new byte[0]);
-            } else if (!isInHome(file)) {
+            } else if (!isExposed(file)) {
                 // An append-only file keeps its owner, and the first checkpoint shows whether that will do.
                 system.attempt("chown", "-h", "--", Layout.DAEMON_USER + ":", file.toString());
             }

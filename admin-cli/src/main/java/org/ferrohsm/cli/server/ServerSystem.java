@@ -4,8 +4,12 @@ package org.ferrohsm.cli.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
 import java.util.function.Consumer;
 import org.ferrohsm.cli.command.Hsm;
@@ -28,6 +32,9 @@ interface ServerSystem {
 
     boolean has(String program);
 
+    /** A variable of root's, or nothing. Programs do not inherit them. */
+    String variable(String name);
+
     /** The input and the output are short. */
     Result run(byte[] input, List<String> command);
 
@@ -46,6 +53,19 @@ interface ServerSystem {
     /** Whether a folder is on a disk that has none of the machine's own folders, so that it may be one that leaves. */
     default boolean isOnOwnDisk(Path folder) {
         return Disk.isOnOwnDisk(folder, layout().ownFolders());
+    }
+
+    /** Whether the daemon or the service can change what is in a folder. Not if it is yet to be created. */
+    default boolean isAccountsFolder(Path path) {
+        List<String> accounts = List.of(Layout.DAEMON_USER, Layout.SERVICE_USER);
+        try {
+            PosixFileAttributes folder = Files.readAttributes(path, PosixFileAttributes.class);
+            return accounts.contains(folder.owner().getName())
+                    || (accounts.contains(folder.group().getName())
+                            && folder.permissions().contains(PosixFilePermission.GROUP_WRITE));
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     default Result attempt(String... command) {

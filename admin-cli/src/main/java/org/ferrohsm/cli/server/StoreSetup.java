@@ -4,6 +4,7 @@ package org.ferrohsm.cli.server;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -21,6 +22,7 @@ import org.ferrohsm.core.boot.BackupPlaces;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmSeals;
 import org.ferrohsm.core.boot.ServerMark;
+import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.secret.SecretBytes;
 
@@ -54,6 +56,7 @@ record StoreSetup(Invocation invocation, ServerSystem system, HsmConfig config, 
                         + " of which open it.",
                 () -> {
                     handover.writeShares();
+                    createFolders();
                     try (SecretBytes shares = handover.shares()) {
                         new StoreWork(system).create(lend(shares), keyFolder());
                     }
@@ -63,6 +66,7 @@ record StoreSetup(Invocation invocation, ServerSystem system, HsmConfig config, 
     /** {@code report} gets what the operator must know of the restore. */
     Step restore(String source, Selection selection, Consumer<String> report) {
         return new Step("Restore " + source + " to " + config.store() + ".", () -> {
+            createFolders();
             Path lent = lend(invocation.secrets());
             Disk.delete(system.layout().backupCopy());
             try (ProgressBar bar = new ProgressBar(invocation, "bytes")) {
@@ -74,6 +78,27 @@ record StoreSetup(Invocation invocation, ServerSystem system, HsmConfig config, 
                 Disk.delete(system.layout().backupCopy());
             }
         });
+    }
+
+    /** Those that the daemon's account writes to, and could not create itself. */
+    private void createFolders() {
+        for (ConfigKey key : List.of(ConfigKey.AUDIT_ANCHOR_FOLDER, ConfigKey.NODE_FOLDER)) {
+            Path folder = config.values().path(key);
+            if (Files.notExists(folder) && !AccountFiles.ofDaemon(system).isExposed(folder)) {
+                Disk.createPublicFolder(folder.resolveSibling(""));
+                system.require(
+                        "install",
+                        "-d",
+                        "-m",
+                        "700",
+                        "-o",
+                        Layout.DAEMON_USER,
+                        "-g",
+                        Layout.DAEMON_USER,
+                        "--",
+                        folder.toString());
+            }
+        }
     }
 
     /** Puts the secrets that open the store into a folder where the daemon's account can read them until this run ends. */

@@ -73,9 +73,13 @@ record StoreWork(ServerSystem system) {
 
     private List<String> ask(Map<String, Object> request, Progress progress) {
         AccountFiles daemon = AccountFiles.ofDaemon(system);
-        daemon.giveHome();
-        List<String> command =
-                new ArrayList<>(daemon.command("exec \"$@\"", Host.launcher(Layout.installation()), "server", "init"));
+        List<String> command = new ArrayList<>(daemon.command(
+                "export FERROHSM_JAVA_HOME=\"$1\" FERROHSM_JAVA_OPTIONS=\"$2\" && shift 2 && exec \"$@\"",
+                system.variable("FERROHSM_JAVA_HOME"),
+                system.variable("FERROHSM_JAVA_OPTIONS"),
+                Host.launcher(Layout.installation()),
+                "server",
+                "init"));
         request.forEach((key, value) -> command.add(OPTION + "=" + key + "=" + value));
         List<String> said = new ArrayList<>();
         List<Fault> faults = new ArrayList<>();

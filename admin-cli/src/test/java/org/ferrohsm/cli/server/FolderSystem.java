@@ -57,6 +57,12 @@ final class FolderSystem implements ServerSystem, Terminal {
     /** The commands that have run under one of the accounts, each after its name. */
     final List<String> asAccounts = new ArrayList<>();
 
+    /** The folders outside its home that belong to the daemon. */
+    final Set<Path> daemonsFolders = new HashSet<>();
+
+    /** The commands that have changed the machine as root. */
+    final List<String> asRoot = new ArrayList<>();
+
     /** How many changes it allows before it kills the run. */
     int changesLeft = Integer.MAX_VALUE;
 
@@ -96,6 +102,16 @@ final class FolderSystem implements ServerSystem, Terminal {
     }
 
     @Override
+    public String variable(String name) {
+        return "root's " + name;
+    }
+
+    @Override
+    public boolean isAccountsFolder(Path folder) {
+        return daemonsFolders.contains(folder);
+    }
+
+    @Override
     public Result run(byte[] input, List<String> command) {
         String line = String.join(" ", command);
         String last = command.get(command.size() - 1);
@@ -119,10 +135,12 @@ final class FolderSystem implements ServerSystem, Terminal {
             return says(unitProperties);
         }
         change();
+        asRoot.add(line);
         switch (command.get(0).equals("systemctl") ? command.get(1) : command.get(0)) {
             case "groupadd" -> facts.add("group " + last);
             case "useradd" -> facts.add("user " + last);
             case "usermod" -> facts.add("member " + last);
+            case "install" -> Disk.createPrivateFolder(Path.of(last));
             case "enable" -> facts.add("enabled " + last);
             case "disable" -> facts.removeAll(Set.of("enabled " + last, "active " + last));
             case "start", "restart" -> start(last);

@@ -300,6 +300,69 @@ class ServerInitTest {
     }
 
     @Test
+    void root_follows_no_link_in_a_folder_of_the_daemons_outside_its_home() throws IOException {
+        init();
+        Path file = rootsFile("checkpoints");
+        Path empty = Files.createDirectory(file.resolveSibling("empty"));
+        Path theirs = Files.createDirectories(layout.root().resolve("srv/theirs"));
+        machine.daemonsFolders.add(theirs);
+        Path link = Files.createSymbolicLink(theirs.resolve("link"), file.getParent());
+
+        assertRefused("ferrohsm cannot change", () -> init("--backup-to", link + "/empty"));
+        assertEquals(List.of(), Disk.files(empty));
+        init("--anchor", "file:" + link.resolve("checkpoints"));
+        assertFalse(machine.asRoot.stream().anyMatch(line -> line.contains(link.toString())), machine.asRoot::toString);
+    }
+
+    @Test
+    void a_replacement_gives_the_daemon_its_missing_folders_and_roots_java() throws IOException {
+        Path evidence = layout.root().resolve("var/hsm/evidence");
+        init("--set", "audit.anchor.folder=" + evidence);
+        createToken();
+        Path safe = loseMachine();
+
+        assertEquals(0, machine.init("--safe", safe.toString(), "--restore", place().toString(), "--yes"));
+        assertTrue(machine.asRoot.contains("install -d -m 700 -o ferrohsm -g ferrohsm -- " + evidence));
+        assertTrue(machine.asAccounts.stream()
+                .anyMatch(line -> line.contains("do=restore")
+                        && line.contains("root's FERROHSM_JAVA_HOME root's FERROHSM_JAVA_OPTIONS")));
+    }
+
+    @Test
+    void a_replacement_names_the_key_file_of_a_seal_that_its_new_safe_lacks() throws IOException {
+        Path key = Files.createDirectories(layout.root().resolve("var/keys")).resolve("spare.key");
+        init();
+        Path seals = layout.load(layout.config()).values().path(ConfigKey.SEAL_FOLDER);
+        Disk.writeSecret(seals.resolve("spare.conf"), ("type = file\npath = " + key + "\n").getBytes(UTF_8));
+        try (Hsm daemon = machine.daemon();
+                SecretBytes none = SecretBytes.adopt(new byte[0])) {
+            daemon.admin().seals().add("spare", Optional.of("file"), none);
+        }
+        init("--set", "pin.tries=9");
+        createToken();
+        Path safe = loseMachine();
+
+        assertEquals(0, machine.init("--safe", safe.toString(), "--restore", place().toString(), "--yes"));
+        assertPrinted("spare.key there, and let ferrohsm read it. Do that first, or the new safe will lack it too.");
+        String gap = "the new safe lacks a file. The seal spare needs " + key + " (missing";
+        assertPrinted(gap);
+        assertTrue(Files.readString(handover.resolve("README.txt")).contains(gap));
+        machine.init("--safe", handover.toString(), "--dry-run");
+        assertPrinted(key + ", is neither here nor in the safe");
+    }
+
+    @Test
+    void a_dry_run_that_looks_for_the_store_gives_nothing_away() {
+        init();
+        assertTrue(machine.asRoot.stream().anyMatch(line -> line.matches("find \\S+ -ignore_readdir_race .*")));
+        new InitState(layout.state()).clear(InitState.Item.STORE).save();
+        machine.asRoot.clear();
+        assertEquals(0, init("--dry-run"));
+        assertTrue(machine.asAccounts.stream().anyMatch(line -> line.contains("do=look")));
+        assertEquals(List.of(), machine.asRoot);
+    }
+
+    @Test
     void the_daemons_account_does_the_work_in_its_home() {
         Path backups = layout.home().resolve("backups");
         init("--backup-to", backups.toString(), "--anchor", "git:" + layout.anchor(), "--seal", "file");
