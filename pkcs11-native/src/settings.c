@@ -198,8 +198,7 @@ static bool take(struct settings *settings, const struct config_file *values)
 {
     const char *written;
     const char *mode = above("FERROHSM_MODE", &values->mode, &written);
-    settings->plain = !values->odd && (values->profile.value[0] == '\0' || strcmp(values->profile.value, "default") == 0)
-        && strstr(settings->lines, "slots.new-mechanisms=false") == NULL;
+    settings->plain = !values->odd && (values->profile.value[0] == '\0' || strcmp(values->profile.value, "default") == 0);
     if (!values->relative || !os_working_folder(settings->folder)) {
         snprintf(settings->folder, sizeof settings->folder, "/");
     }
@@ -226,7 +225,9 @@ bool settings_lack_store(const struct settings *settings)
     char place[PATH_MAX];
     struct os_file found;
     const char *file = settings_store_file(settings);
-    if (file == NULL || !settings->plain || os_stat(file, &found) || errno != ENOENT) {
+    /* Without a store, the library would list all mechanisms itself. */
+    bool hides_some = strstr(settings->lines, "slots.new-mechanisms=false") != NULL;
+    if (file == NULL || !settings->plain || hides_some || os_stat(file, &found) || errno != ENOENT) {
         return false;
     }
     snprintf(place, sizeof place, "%s", file);

@@ -40,7 +40,7 @@ struct settings {
     bool keeps_tokens;
     /* Whether the daemon is that of the drop-in for SoftHSM2, which serves all token folders and reads no configuration. */
     bool for_folders;
-    /* Whether the file is valid and leaves new tokens with the default profile and all mechanisms. */
+    /* Whether the file is valid and leaves new tokens with the default profile. */
     bool plain;
     /* The base for relative paths in the file: the working folder, or / if it has none. */
     char folder[PATH_MAX];

@@ -119,11 +119,16 @@ class DropInIT {
 
     @Test
     void the_library_hides_new_mechanisms_only_from_a_program_that_asks_for_that() {
-        Home home = new Home(folder);
+        Home home = new Home(folder).byDefault();
         String mlDsa = "(?s).*(ML-DSA|mechtype-0x1D,).*";
         assertTrue(home.pkcs11Tool("--list-mechanisms").succeeded().text().matches(mlDsa));
         home.configure("slots.new-mechanisms = false\n");
-        assertFalse(home.pkcs11Tool("--list-mechanisms").says("ECDSA").text().matches(mlDsa));
+        try {
+            assertFalse(
+                    home.pkcs11Tool("--list-mechanisms").says("ECDSA").text().matches(mlDsa));
+        } finally {
+            home.endPrivateDaemons();
+        }
     }
 
     @ParameterizedTest
