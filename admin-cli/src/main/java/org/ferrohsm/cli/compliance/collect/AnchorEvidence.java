@@ -17,7 +17,6 @@ import org.ferrohsm.cli.compliance.control.Words;
 import org.ferrohsm.core.admin.AuditOperations.AnchorStatus;
 import org.ferrohsm.core.admin.StoreOperations;
 import org.ferrohsm.core.anchor.AnchorCopies;
-import org.ferrohsm.core.remote.ForeignText;
 
 /**
  * What stands between the log and a rollback. Why an anchor is away or was not read can name a credential, and stays out.
@@ -65,7 +64,7 @@ record AnchorEvidence(Scope scope, List<AnchorStatus> configured) {
                 missing(
                         row,
                         "The anchor " + anchor.name() + " was not read, so the log was not compared with it"
-                                + (anchor.failed() ? ": " + ForeignText.withFullStop(anchor.why()) : "."));
+                                + (anchor.failed() ? ": `ferrohsm audit verify` says why." : "."));
             }
         }
         List<VerifyReport.Comparison> confirming =
