@@ -9,10 +9,13 @@ import java.util.stream.Stream;
 import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.text.ShellCommand;
 import org.ferrohsm.core.text.SmallText;
 
 /** Work on the files of the daemon or the service. It is done as that account, so its links lead only where it can go itself. */
 record AccountFiles(ServerSystem system, String user) {
+    private static final int MOST_LINKS = 8;
+
     /** A killed run leaves its input short, and that must not take the file's name. */
     private static final String WRITE = """
             mkdir -p "${1%/*}" && rm -f "$2" && cat >"$2" && [ "$(wc -c <"$2")" = "$3" ] &&
@@ -58,8 +61,15 @@ record AccountFiles(ServerSystem system, String user) {
 
     /** Whether the daemon or the service can change where a path leads. */
     boolean isExposed(Path path) {
+        return isExposed(path, MOST_LINKS);
+    }
+
+    /** A link of root's can lead through a folder of theirs, wherever it ends. */
+    private boolean isExposed(Path path, int linksLeft) {
         for (Path each = path.getParent(); each != null; each = each.getParent()) {
-            if (system.isAccountsFolder(each)) {
+            if (system.isAccountsFolder(each)
+                    || (Files.isSymbolicLink(each)
+                            && (linksLeft == 0 || isExposed(Disk.nextStep(each), linksLeft - 1)))) {
                 return true;
             }
         }
@@ -94,6 +104,16 @@ record AccountFiles(ServerSystem system, String user) {
             Disk.createPublicFolder(file.resolveSibling(""));
             Disk.writeSecret(file, content);
             new AccountSetup(system).give(file, user);
+        }
+    }
+
+    /** Fails unless the account can write to a folder that root cannot safely give to it, or that is not root's to give. */
+    void requireWritable(Path folder) {
+        if (system.run(new byte[0], command("test -w \"$1\"", folder)).status() != 0) {
+            throw new CliException(
+                    ExitCode.REFUSED,
+                    user + " cannot write to " + folder + ": check that it is the folder you mean, run `chown -R "
+                            + user + ": " + ShellCommand.quote(folder) + "`, and repeat this command");
         }
     }
 

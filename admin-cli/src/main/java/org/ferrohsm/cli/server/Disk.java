@@ -54,6 +54,11 @@ final class Disk {
         });
     }
 
+    /** What a link names, without following further links. */
+    static Path nextStep(Path link) {
+        return on(link, () -> link.resolveSibling(Files.readSymbolicLink(link)));
+    }
+
     /** Always the same name, so that the next run removes what a killed one has left. */
     static Path partOf(Path file) {
         return file.resolveSibling("." + file.getFileName() + ".part");

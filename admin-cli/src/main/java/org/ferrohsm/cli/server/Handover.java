@@ -155,7 +155,7 @@ record Handover(ServerSystem system, HsmConfig config, InitState state) {
                 .filter(SealOperations.Recovery::lacksFile)
                 .map(
                         seal -> "Warning: the new safe lacks a file. The seal " + seal.name() + " " + seal.needs()
-                                + ". Keep the earlier safe until you have put that file in place and run `ferrohsm server init --out FOLDER`.")
+                                + ". Keep the earlier safe until you have put that file in place, finished this handover with `--taken`, and run `ferrohsm server init --out FOLDER`.")
                 .toList();
         gaps.forEach(warnings);
         AuditOperations.SignedCheckpoint checkpoint = daemon.admin().audit().checkpoint();

@@ -67,6 +67,10 @@ record PlaceSetup(ServerSystem system, HsmConfig config) {
                 Path model = system.layout().scratch().resolve("place");
                 setUp(BackupPlaces.of(config, model.toString()));
                 AccountFiles.ofDaemon(system).write(marker, TextFile.bytes(model.resolve(FolderPlace.MARKER)));
+            } else {
+                AccountFiles daemon = AccountFiles.ofDaemon(system);
+                daemon.giveHome();
+                daemon.requireWritable(folder);
             }
         });
     }

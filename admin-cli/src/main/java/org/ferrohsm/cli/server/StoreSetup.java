@@ -67,6 +67,9 @@ record StoreSetup(Invocation invocation, ServerSystem system, HsmConfig config, 
     Step restore(String source, Selection selection, Consumer<String> report) {
         return new Step("Restore " + source + " to " + config.store() + ".", () -> {
             createFolders();
+            if (Files.exists(config.evidenceFolder())) {
+                AccountFiles.ofDaemon(system).requireWritable(config.evidenceFolder());
+            }
             Path lent = lend(invocation.secrets());
             Disk.delete(system.layout().backupCopy());
             try (ProgressBar bar = new ProgressBar(invocation, "bytes")) {

@@ -311,7 +311,12 @@ class ServerInitTest {
         assertRefused("ferrohsm cannot change", () -> init("--backup-to", link + "/empty"));
         assertEquals(List.of(), Disk.files(empty));
         init("--anchor", "file:" + link.resolve("checkpoints"));
-        assertFalse(machine.asRoot.stream().anyMatch(line -> line.contains(link.toString())), machine.asRoot::toString);
+        Path roots = Files.createSymbolicLink(theirs.resolveSibling("roots"), link);
+        init("--anchor", "file:" + roots.resolve("checkpoints"));
+        for (Path each : List.of(link, roots)) {
+            assertFalse(
+                    machine.asRoot.stream().anyMatch(line -> line.contains(each.toString())), machine.asRoot::toString);
+        }
     }
 
     @Test
@@ -323,6 +328,8 @@ class ServerInitTest {
 
         assertEquals(0, machine.init("--safe", safe.toString(), "--restore", place().toString(), "--yes"));
         assertTrue(machine.asRoot.contains("install -d -m 700 -o ferrohsm -g ferrohsm -- " + evidence));
+        assertTrue(machine.asAccounts.stream()
+                .anyMatch(line -> line.contains("test -w") && line.endsWith(" " + evidence)));
         assertTrue(machine.asAccounts.stream()
                 .anyMatch(line -> line.contains("do=restore")
                         && line.contains("root's FERROHSM_JAVA_HOME root's FERROHSM_JAVA_OPTIONS")));
