@@ -46,6 +46,10 @@ public final class BackupRestore extends Verb {
         try (ProgressBar bar = new ProgressBar(invocation, "bytes")) {
             restore.run(invocation.secrets(), PlaceOptions.scratch(config), bar);
         }
+        config.values()
+                .dropIn()
+                .ifPresent(store -> invocation.remark(
+                        "Programs see the token if directories.tokendir is " + store.tokenFolder() + "."));
         invocation.output().statement(restore.lines(), restore.fields());
         return ExitCode.OK;
     }

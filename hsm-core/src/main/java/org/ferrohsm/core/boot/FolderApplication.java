@@ -136,7 +136,8 @@ public final class FolderApplication implements AutoCloseable {
                         subfolder,
                         RuntimeOpener.openIfFilled(config.forDropIn(DropInStore.ofToken(subfolder)))
                                 .orElseThrow(() -> Fault.DEVICE_ERROR.because(
-                                        "its file is empty: repeat the restore, or remove the subfolder")));
+                                        "its file is empty: repeat the restore, or remove only "
+                                                + DropInStore.TOKEN_FILE)));
             }
             problems.remove(subfolder);
             return store.tokenSlots();

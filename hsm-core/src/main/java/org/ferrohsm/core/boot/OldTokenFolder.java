@@ -74,7 +74,10 @@ record OldTokenFolder(HsmConfig config, Path tokenFolder) {
         }
     }
 
-    /** Only root can give the new subfolders to their owner. Others migrate only what that owner could still use, and what they can rename. Java cannot copy an ACL, and its mask would become the rights of the group. */
+    /**
+     * Only root can give the new subfolders to their owner. Others migrate only what that owner could still use, and what they can rename.
+     * Java cannot copy an ACL, and its mask would become the rights of the group.
+     */
     private boolean mayMigrate(Path old) throws IOException {
         Path database = old.resolve(DropInStore.OLD_FILE);
         String owner = Accounts.owning(old);

@@ -139,9 +139,10 @@ public record DropInStore(Path tokenFolder, Path folder, boolean isWhole) {
         return (folder.endsWith(OLD_FOLDER) ? "sqlite:" : "tokenfile:") + database();
     }
 
-    /** Fails unless programs would see a token that is restored here, and its owner could use it. */
+    /** Fails if this is a token folder and not the place of one token, or if its owner could not use a token that is restored here. */
     public void requirePlaceToRestore() {
-        if (isWhole && (!tokens().isEmpty() || Files.exists(tokenFolder.resolve("seal.key")))) {
+        Path named = isWhole ? tokenFolder : folder;
+        if (!new DropInStore(named).tokens().isEmpty() || (isWhole && Files.exists(named.resolve("seal.key")))) {
             throw Fault.ARGUMENTS_BAD.because(
                     "each token of the drop-in has a store of its own: put the backup's seal.key into a"
                             + " subfolder without a token, and restore with --store " + SCHEME + "SUBFOLDER/"

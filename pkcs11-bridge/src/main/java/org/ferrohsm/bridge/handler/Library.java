@@ -140,7 +140,11 @@ public final class Library {
     }
 
     private void chooseBySession(long handle) {
-        chosen = running().folder().flatMap(folder -> folder.ofSession(handle)).orElse(null);
+        FolderApplication folder = folder().orElse(null);
+        // The threads of an embedded library would otherwise all write to one field.
+        if (folder != null) {
+            chosen = folder.ofSession(handle).orElse(null);
+        }
     }
 
     /** Says that the running call is for a slot, and returns the number that {@link #slots} and {@link #sessions} know it by. */
