@@ -19,6 +19,7 @@ import java.util.Optional;
 import org.ferrohsm.core.admin.SealOperations.Health;
 import org.ferrohsm.core.remote.FlatJson;
 import org.ferrohsm.core.seal.SealSlot;
+import org.ferrohsm.platform.Accounts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,7 +119,9 @@ class KmsCredentialsTest extends WithCloudDouble {
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
         SealSlot slot = add(seal + program);
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwx---"));
-        assertTrue(providers.check(slot).detail().contains(folder + ": check it, and run chmod g-w"));
+        // Root's own rule for files that name code comes first.
+        String advice = Accounts.isRoot() ? " (chmod g-w ends that)" : ": check it, and run chmod g-w";
+        assertTrue(providers.check(slot).detail().contains(folder + advice));
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
         Files.setPosixFilePermissions(folder.resolve("kms.conf"), PosixFilePermissions.fromString("rw-rw----"));
         assertTrue(providers.check(slot).detail().contains("chmod g-w"));
