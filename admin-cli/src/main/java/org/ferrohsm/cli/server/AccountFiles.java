@@ -69,7 +69,7 @@ record AccountFiles(ServerSystem system, String user) {
         for (Path each = path.getParent(); each != null; each = each.getParent()) {
             if (system.isAccountsFolder(each)
                     || (Files.isSymbolicLink(each)
-                            && (linksLeft == 0 || isExposed(Disk.nextStep(each), linksLeft - 1)))) {
+                            && (linksLeft == 0 || isExposed(Disk.nextStep(each).resolve("."), linksLeft - 1)))) {
                 return true;
             }
         }

@@ -60,7 +60,7 @@ record PlaceSetup(ServerSystem system, HsmConfig config) {
                     + " to replace that store's machine, or name an empty folder");
         }
         return new Step("Give " + folder + " to the daemon, for its backups.", () -> {
-            if (!isExposed(folder)) {
+            if (!isExposed(Files.isSymbolicLink(folder) ? marker : folder)) {
                 setUp(place);
                 new AccountSetup(system).give(folder, Layout.DAEMON_USER);
             } else if (Files.notExists(marker)) {

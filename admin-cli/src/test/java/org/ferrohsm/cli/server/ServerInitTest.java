@@ -313,7 +313,12 @@ class ServerInitTest {
         init("--anchor", "file:" + link.resolve("checkpoints"));
         Path roots = Files.createSymbolicLink(theirs.resolveSibling("roots"), link);
         init("--anchor", "file:" + roots.resolve("checkpoints"));
-        for (Path each : List.of(link, roots)) {
+        Path second = Files.createSymbolicLink(theirs.resolveSibling("second"), roots);
+        init("--anchor", "file:" + second.resolve("checkpoints"));
+        Path place = Files.createSymbolicLink(theirs.resolveSibling("place"), link.resolve("empty"));
+        assertRefused("ferrohsm cannot change", () -> init("--backup-to", place.toString()));
+        assertEquals(List.of(), Disk.files(empty));
+        for (Path each : List.of(link, roots, second)) {
             assertFalse(
                     machine.asRoot.stream().anyMatch(line -> line.contains(each.toString())), machine.asRoot::toString);
         }
