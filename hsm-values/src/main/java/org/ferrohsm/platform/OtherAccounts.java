@@ -119,7 +119,13 @@ public final class OtherAccounts {
         return has(path, WORLD_WRITE | GROUP_WRITE) && !isOnReadOnlyMount(path);
     }
 
-    private static boolean isWorldWritable(Path folder) {
+    /** Whether only the owner of something in this folder, or the folder's, can rename it. */
+    public static boolean isSticky(Path folder) throws IOException {
+        return has(folder, STICKY);
+    }
+
+    /** Whether every account can write to it. */
+    public static boolean isWorldWritable(Path folder) {
         try {
             return has(folder, WORLD_WRITE) && !isOnReadOnlyMount(folder);
         } catch (IOException e) {

@@ -19,6 +19,7 @@ import org.ferrohsm.platform.Access;
 import org.ferrohsm.platform.Accounts;
 import org.ferrohsm.platform.Durable;
 import org.ferrohsm.platform.OpenFolder;
+import org.ferrohsm.platform.OtherAccounts;
 import org.ferrohsm.platform.PrivateFiles;
 import org.ferrohsm.store.StoreCopy;
 import org.ferrohsm.store.Stores;
@@ -38,8 +39,6 @@ record OldTokenFolder(HsmConfig config, Path tokenFolder) {
 
     private static final Duration PAUSE = Duration.ofMillis(20);
     private static final long MOST_BYTES = 1 << 30;
-    private static final int WORLD_WRITE = 0x2;
-    private static final int STICKY = 0x200;
 
     /**
      * Gives each token a subfolder, and then renames the old one. After an interruption, the next call finishes that.
@@ -81,17 +80,13 @@ record OldTokenFolder(HsmConfig config, Path tokenFolder) {
     private boolean mayMigrate(Path old) throws IOException {
         Path database = old.resolve(DropInStore.OLD_FILE);
         String owner = Accounts.owning(old);
-        boolean ownerLosesNothing =
-                owner.equals("uid:0") || (hasBit(old, WORLD_WRITE) && hasBit(database, WORLD_WRITE));
+        boolean ownerLosesNothing = owner.equals("uid:0")
+                || (OtherAccounts.isWorldWritable(old) && OtherAccounts.isWorldWritable(database));
         return Stream.of(tokenFolder, old, database).allMatch(Files::isWritable)
                 && !Access.hasPosixAcl(old, database)
                 && (Accounts.isRoot()
                         || owner.equals(Accounts.current())
-                        || (ownerLosesNothing && !hasBit(tokenFolder, STICKY)));
-    }
-
-    private static boolean hasBit(Path file, int bit) throws IOException {
-        return ((Integer) Files.getAttribute(file, "unix:mode") & bit) != 0;
+                        || (ownerLosesNothing && !OtherAccounts.isSticky(tokenFolder)));
     }
 
     /** On a full disk, the tokens can still be used. */
