@@ -88,7 +88,7 @@ static void count_token(void *argument, const char *name, bool readable)
         return;
     }
     /* SoftHSM2 takes every folder for a token, and leaves files in ours too. */
-    if (can_read(name, TOKEN_FILE) || (strncmp(name, OLD_FOLDER, strlen(OLD_FOLDER)) == 0 && can_read(name, OLD_FILE))) {
+    if (can_read(name, TOKEN_FILE) || (strcmp(name, OLD_FOLDER) == 0 && can_read(name, OLD_FILE))) {
         census->ours++;
     } else if (can_read(name, "token.object") || can_read(name, "sqlite3.db")) {
         census->softhsm2s++;

@@ -14,6 +14,7 @@ import org.ferrohsm.core.boot.FolderApplication.Part;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.call.TokenInfo;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.platform.Interrupts;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +35,13 @@ final class FolderCryptoki implements Cryptoki {
         List<TokenInSlot> found = new ArrayList<>();
         List<Long> slots = folder().slots();
         for (long slot : slots.subList(0, slots.size() - 1)) {
-            TokenInfo info = tokenInfo(slot);
-            found.add(new TokenInSlot(slot, info.label(), info.serial()));
+            try {
+                TokenInfo info = tokenInfo(slot);
+                found.add(new TokenInSlot(slot, info.label(), info.serial()));
+            } catch (HsmException e) {
+                // A token that does not open, or has just been deleted, must not hide the others.
+                config.failures().failed("listing a token", e);
+            }
         }
         return found;
     }

@@ -6,10 +6,9 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
+import org.ferrohsm.audit.log.DurableFiles;
 import org.ferrohsm.core.config.DropInStore;
 import org.ferrohsm.platform.Durable;
 import org.ferrohsm.platform.OpenFolder;
@@ -98,10 +97,6 @@ final class TokenDraft implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        try (Stream<Path> files = Files.walk(scratch)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+        DurableFiles.deleteTree(scratch);
     }
 }

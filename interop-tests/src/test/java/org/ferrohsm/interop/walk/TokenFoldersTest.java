@@ -31,6 +31,7 @@ import org.ferrohsm.core.config.DropInStore;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.embedded.LocalCryptoki;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,6 +81,21 @@ class TokenFoldersTest {
             }
         }
         folders.forEach(folder -> folder.staying().close());
+    }
+
+    @Test
+    void a_damaged_token_does_not_hide_the_others() throws IOException {
+        Folder folder = new Folder(root, program(root), new TreeMap<>());
+        try (Cryptoki program = folder.staying()) {
+            for (String label : List.of("damaged", "whole")) {
+                program.administration().changes().createToken(label, Optional.empty(), pin(), pin());
+            }
+            Files.writeString(subfolderOf(folder, "damaged").resolve(DropInStore.TOKEN_FILE), "something else");
+            assertEquals(Map.of("whole", Set.of()), contents(program));
+        }
+        try (Cryptoki fresh = program(root)) {
+            assertEquals(Map.of("whole", Set.of()), contents(fresh));
+        }
     }
 
     private static void move(Random random, String name, Folder folder, Folder other) throws IOException {

@@ -199,17 +199,17 @@ public final class FileStore extends SnapshotStore {
     }
 
     private static StoreException failure(Path path, IOException cause) {
+        String restore = "restore a backup with --store softhsm2:" + path;
         if (cause instanceof TokenFile.FormatException) {
             return new StoreException(
                     Kind.DAMAGED,
-                    path + " " + cause.getMessage()
-                            + ": put back a copy, or remove the file and restore a backup to its folder",
+                    path + " " + cause.getMessage() + ": put back a copy, or remove the file and " + restore,
                     cause);
         }
         return new StoreException(
                 Kind.INACCESSIBLE,
                 cause instanceof NoSuchFileException
-                        ? "The token file " + path + " is missing: put back a copy, or restore a backup to its folder"
+                        ? "The token file " + path + " is missing: put back a copy, or " + restore
                         : "Cannot use " + path + " (" + cause
                                 + "): check its owner and permissions, and that it is no link",
                 cause);
