@@ -129,6 +129,11 @@
           <artifactId>hsm-sandbox</artifactId>
           <type>test-jar</type>
         </dependency>
+        <dependency>
+          <groupId>org.ferrohsm</groupId>
+          <artifactId>token-store</artifactId>
+          <type>test-jar</type>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>

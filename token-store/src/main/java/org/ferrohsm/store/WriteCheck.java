@@ -67,6 +67,8 @@ public final class WriteCheck {
         try {
             write(tx -> {
                 PROBE.put(tx, new byte[PROBE_BYTES]);
+                // A query makes a store send the entry to its server.
+                tx.audit(0, 1);
                 PROBE.remove(tx);
                 return true;
             });

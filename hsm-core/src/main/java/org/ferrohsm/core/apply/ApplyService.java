@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -361,7 +362,7 @@ public final class ApplyService {
             }
             try (Steps steps = new Steps(parts, officer)) {
                 steps.prepare(plan, user, named);
-                List<String> grants = changes.rehearse(keys, requester, writer -> {
+                Changes.Rehearsed rehearsed = changes.rehearse(keys, requester, writer -> {
                     requireSame(plan, writer);
                     claims = writer.state().claims();
                     steps.accept(writer);
@@ -370,7 +371,10 @@ public final class ApplyService {
                     return plan.outcome(Status.PLANNED, Optional.empty());
                 }
                 steps.requirePlace();
-                Outcome outcome = commit(plan, grants, Optional.of(steps));
+                Outcome outcome = commit(plan, rehearsed.grants(), Optional.of(writer -> {
+                    writer.prefetch(rehearsed);
+                    steps.accept(writer);
+                }));
                 if (outcome.status() == Status.APPLIED) {
                     steps.complete();
                     apiTokens = steps.apiTokens();
@@ -400,7 +404,7 @@ public final class ApplyService {
                                     + ".")));
         }
 
-        private Outcome commit(Plan earlier, List<String> grants, Optional<Steps> steps) {
+        private Outcome commit(Plan earlier, List<String> grants, Optional<Consumer<Changes.Writer>> steps) {
             return changes.write(keys, requester, writer -> {
                 Plan plan = requireSame(earlier, writer);
                 if (steps.isEmpty()) {

@@ -148,7 +148,7 @@ final class ServiceParts {
         Ledger ledger = new Ledger(root, audit, time, random);
         UncheckedStore unchecked = new UncheckedStore(store);
         TokenParts tokens =
-                new TokenParts(config, unchecked, root, audit, ledger, new ContinuousPlaces(continuous), clock, random);
+                new TokenParts(config, store, root, audit, ledger, new ContinuousPlaces(continuous), clock, random);
         transactions = tokens.transactions;
 
         coverage = tokens.coverage;

@@ -17,6 +17,7 @@ import org.ferrohsm.core.profile.ProfileRules;
 import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.core.seal.PinKdf;
 import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.token.KeyBindings;
 import org.ferrohsm.core.token.KeySaving;
@@ -52,7 +53,7 @@ final class TokenParts {
 
     TokenParts(
             HsmConfig config,
-            UncheckedStore unchecked,
+            LayeredStore store,
             RootKey root,
             AuditLog audit,
             Ledger ledger,
@@ -60,9 +61,10 @@ final class TokenParts {
             Clock clock,
             SecureRandom random) {
         this.root = root;
+        UncheckedStore unchecked = new UncheckedStore(store);
         stateRoot = new StateRoot(root, random);
         coverage = new Coverage(ledger, root, random);
-        transactions = Transactions.of(new CheckedStore(unchecked.raw(), coverage));
+        transactions = Transactions.of(new CheckedStore(store, coverage));
         sealer = new ObjectSealer(random);
         directory = new Slots(transactions, unchecked, root, random);
         KeyBindings bindings = new KeyBindings(root, random);

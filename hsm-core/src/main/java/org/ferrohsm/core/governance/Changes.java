@@ -37,6 +37,7 @@ import org.ferrohsm.core.governance.policy.PolicyReader;
 import org.ferrohsm.core.governance.policy.Quorum;
 import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.core.token.TokenKeys;
+import org.ferrohsm.store.api.RowKey;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.entry.EntryCodec;
@@ -164,6 +165,11 @@ public final class Changes {
 
         public State state() {
             return state;
+        }
+
+        /** Fetches the rows that a rehearsal has needed together, which keeps the store's lock short. */
+        public void prefetch(Rehearsed rehearsed) {
+            tx.prefetch(rehearsed::rows);
         }
 
         /** Stores a row, and records that as {@code action}. */
@@ -371,25 +377,21 @@ public final class Changes {
     }
 
     /**
-     * Makes steps and rolls them back, so that nobody is asked to approve what the token would then refuse.
+     * What steps would do.
      *
-     * @return what they grant beyond the change's text, in words
+     * @param grants what they grant beyond the change's text, in words
+     * @param rows what they read and write, which {@link Writer#prefetch} takes
      */
-    public List<String> rehearse(TokenKeys keys, Requester requestedBy, Consumer<Writer> steps) {
-        List<String> grants = new ArrayList<>();
-        try {
-            write(keys, requestedBy, writer -> {
-                steps.accept(writer);
-                grants.addAll(writer.grants);
-                throw new Rollback();
-            });
-        } catch (Rollback expected) {
-            // Every step has worked.
-        }
-        return grants.stream().distinct().toList();
-    }
+    public record Rehearsed(List<String> grants, List<RowKey> rows) {}
 
-    private static final class Rollback extends RuntimeException {
-        private static final long serialVersionUID = 1L;
+    /** Makes steps without the store's lock and without storing them, so that nobody is asked to approve what the token would refuse. */
+    public Rehearsed rehearse(TokenKeys keys, Requester requestedBy, Consumer<Writer> steps) {
+        List<String> grants = new ArrayList<>();
+        List<RowKey> rows = governance.store().dryRun(tx -> {
+            Writer writer = new Writer(tx, keys, requestedBy);
+            steps.accept(writer);
+            grants.addAll(writer.grants);
+        });
+        return new Rehearsed(grants.stream().distinct().toList(), rows);
     }
 }

@@ -79,7 +79,7 @@ record VersionedKey(List<ClientKeyVersion> versions, List<ClientKeyVersion> clai
         Seen seen = cache.get(label);
         if (seen == null || seen.revision != revision) {
             // Most commits only add audit records, and reading a key's versions costs a query for each.
-            byte[] state = access.store().read(tx -> StateRoot.stamp(tx, access.token()));
+            byte[] state = access.store().lookup(tx -> StateRoot.stamp(tx, access.token()));
             seen = new Seen(
                     revision,
                     state,

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.core.attribute.AttributeValue;
@@ -73,15 +74,23 @@ final class Rows {
     /** Answers many questions in one transaction. Where nothing is hidden, each takes one query instead of two. */
     static Map<Template, List<ObjectPosition>> fetch(TokenAccess access, Collection<Template> templates) {
         TokenKeys keys = access.keys();
+        if (templates.size() <= 2) {
+            return access.store().lookup(tx -> each(templates, template -> positions(tx, keys, template)));
+        }
         return access.store().read(tx -> {
-            boolean noneHidden = templates.size() > 2
-                    && tx.findObjects(keys.token(), BlindIndex.ofHidden(keys), 0, 1)
-                            .isEmpty();
-            Map<Template, List<ObjectPosition>> each = new LinkedHashMap<>();
-            templates.forEach(template -> each.put(
-                    template, noneHidden ? matching(tx, keys, List.of(template)) : positions(tx, keys, template)));
-            return each;
+            boolean noneHidden = tx.findObjects(keys.token(), BlindIndex.ofHidden(keys), 0, 1)
+                    .isEmpty();
+            return each(
+                    templates,
+                    template -> noneHidden ? matching(tx, keys, List.of(template)) : positions(tx, keys, template));
         });
+    }
+
+    private static Map<Template, List<ObjectPosition>> each(
+            Collection<Template> templates, Function<Template, List<ObjectPosition>> answer) {
+        Map<Template, List<ObjectPosition>> each = new LinkedHashMap<>();
+        templates.forEach(template -> each.put(template, answer.apply(template)));
+        return each;
     }
 
     TokenAccess access() {

@@ -6,14 +6,19 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.crypto.primitive.HostJce;
+import org.ferrohsm.store.api.RowKey;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.entry.EntryKind;
@@ -37,7 +42,10 @@ public final class HashTree {
 
     private static final byte[] NOTHING = new byte[0];
 
-    private static final int MOST_REMEMBERED = 4096;
+    private static final int MOST_REMEMBERED_BYTES = 8 << 20;
+
+    /** What a remembered page costs besides its bytes. */
+    private static final int OVERHEAD = 128;
 
     /** Names the entry of a token's page, which is found by the first digits of its values' names. */
     interface Pages {
@@ -56,6 +64,8 @@ public final class HashTree {
 
     /** Pages by their digests, which makes them right in every transaction; null if none are kept. */
     private final @Nullable Map<ByteBuffer, byte[]> remembered;
+
+    private final AtomicLong rememberedBytes = new AtomicLong();
 
     /** A tree whose pages are entries of this kind. */
     public HashTree(EntryKind kind) {
@@ -100,7 +110,7 @@ public final class HashTree {
     }
 
     private void collect(StoreReader tx, UUID token, String place, byte[] digest, SortedMap<byte[], byte[]> all) {
-        SortedMap<byte[], byte[]> page = decode(page(tx, token, place, digest));
+        SortedMap<byte[], byte[]> page = decode(page(tx, token, place, digest, List::of));
         if (place.length() == levels) {
             all.putAll(page);
         } else {
@@ -120,7 +130,9 @@ public final class HashTree {
             byte[] value = digest;
             for (int level = 0; level <= levels; level++) {
                 byte[] expected = value;
-                byte[] page = read.computeIfAbsent(place(name, level), place -> page(tx, token, place, expected));
+                byte[] page = read.computeIfAbsent(
+                        place(name, level),
+                        place -> page(tx, token, place, expected, () -> path(token, name, place.length())));
                 value = find(page, level == levels ? name : key(name, level));
             }
             return value.length == 0 ? Optional.empty() : Optional.of(value);
@@ -139,13 +151,15 @@ public final class HashTree {
 
     private byte[] put(StoreWriter tx, UUID token, byte[] digest, SortedMap<byte[], byte[]> values, int level) {
         String place = place(values.firstKey(), level);
-        SortedMap<byte[], byte[]> page = decode(page(tx, token, place, digest));
+        SortedMap<byte[], byte[]> page =
+                decode(page(tx, token, place, digest, () -> path(token, values.firstKey(), level)));
         SortedMap<byte[], byte[]> changes = level == levels ? values : values();
         if (level < levels) {
             parts(values, level)
                     .forEach((key, part) ->
                             changes.put(key, put(tx, token, page.getOrDefault(key, NOTHING), part, level + 1)));
         }
+        forget(digest);
         page.putAll(changes);
         page.values().removeIf(value -> value.length == 0);
         if (page.isEmpty()) {
@@ -154,7 +168,9 @@ public final class HashTree {
         }
         byte[] bytes = encode(page);
         pages.at(token, place).put(tx, bytes);
-        return digest(bytes);
+        byte[] next = digest(bytes);
+        remember(next, bytes);
+        return next;
     }
 
     /** The digest of a tree with these values and no others. */
@@ -185,36 +201,49 @@ public final class HashTree {
         pages.at(token, "").removeByPrefix(tx);
     }
 
-    private byte[] page(StoreReader tx, UUID token, String place, byte[] digest) {
-        if (digest.length == 0) {
-            return NOTHING;
+    /** The pages that lead to a name, from a level on. */
+    private List<RowKey> path(UUID token, byte[] name, int from) {
+        return IntStream.rangeClosed(from, levels)
+                .mapToObj(level -> pages.at(token, place(name, level)).key())
+                .toList();
+    }
+
+    /** A page that has this digest. If the store has to be asked, it is also told the {@code path} that will be read. */
+    private byte[] page(StoreReader tx, UUID token, String place, byte[] digest, Supplier<List<RowKey>> path) {
+        byte[] known =
+                digest.length == 0 ? NOTHING : remembered == null ? null : remembered.get(ByteBuffer.wrap(digest));
+        if (known != null) {
+            return known;
         }
-        if (remembered != null) {
-            return rememberedPage(tx, token, place, digest, remembered);
-        }
+        tx.prefetch(path);
         byte[] page = pages.at(token, place).get(tx).orElse(NOTHING);
         if (!Arrays.equals(digest(page), digest)) {
-            throw Fault.DEVICE_ERROR.because("entry " + pages.at(token, place).name() + " of token " + token
-                    + " is not the one that was written last: the store has been changed or damaged; restore it from a"
-                    + " backup");
+            throw remembered != null
+                    ? new Broken()
+                    : Fault.DEVICE_ERROR.because(
+                            "entry " + pages.at(token, place).name() + " of token " + token
+                                    + " is not the one that was written last: the store has been changed or damaged; restore it"
+                                    + " from a backup");
         }
+        remember(digest, page);
         return page;
     }
 
-    private byte[] rememberedPage(
-            StoreReader tx, UUID token, String place, byte[] digest, Map<ByteBuffer, byte[]> remembered) {
-        byte[] page = remembered.get(ByteBuffer.wrap(digest));
-        if (page == null) {
-            page = pages.at(token, place).get(tx).orElse(NOTHING);
-            if (!Arrays.equals(digest(page), digest)) {
-                throw new Broken();
-            }
-            if (remembered.size() >= MOST_REMEMBERED) {
-                remembered.clear();
-            }
-            remembered.put(ByteBuffer.wrap(digest), page);
+    private void remember(byte[] digest, byte[] page) {
+        if (remembered != null
+                && remembered.put(ByteBuffer.wrap(digest), page) == null
+                && rememberedBytes.addAndGet(OVERHEAD + page.length) > MOST_REMEMBERED_BYTES) {
+            rememberedBytes.set(0);
+            remembered.clear();
         }
-        return page;
+    }
+
+    /** Drops a page that is being replaced, so that a long change does not push out the pages that it has yet to read. */
+    private void forget(byte[] digest) {
+        byte[] page = remembered == null ? null : remembered.remove(ByteBuffer.wrap(digest));
+        if (page != null) {
+            rememberedBytes.addAndGet(-OVERHEAD - page.length);
+        }
     }
 
     /** The digits of the page that has {@code name} on a level. */

@@ -2,9 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.token;
 
+import java.util.List;
+import java.util.function.Consumer;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.store.api.RowKey;
 import org.ferrohsm.store.api.StoreException;
+import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenStore;
 
 /**
@@ -13,7 +17,10 @@ import org.ferrohsm.store.api.TokenStore;
  */
 public final class Transactions extends StoreCalls {
     /** Marks the layer that makes those comparisons. */
-    public interface Checked extends TokenStore {}
+    public interface Checked extends TokenStore {
+        /** Runs {@code work} on a snapshot, with its changes only in memory. Returns the rows that it has touched. */
+        List<RowKey> dryRun(Consumer<? super StoreWriter> work);
+    }
 
     Transactions(TokenStore store) {
         super(store);
@@ -21,6 +28,15 @@ public final class Transactions extends StoreCalls {
 
     public static Transactions of(Checked store) {
         return new Transactions(store);
+    }
+
+    /** See {@link Checked#dryRun}. */
+    public List<RowKey> dryRun(Consumer<? super StoreWriter> work) {
+        try {
+            return ((Checked) store).dryRun(work);
+        } catch (StoreException e) {
+            throw fault(e);
+        }
     }
 
     /** Whether a row was read and is not as it was written. A store that cannot be reached says nothing about its rows. */

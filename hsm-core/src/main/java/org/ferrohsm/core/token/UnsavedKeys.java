@@ -14,6 +14,7 @@ import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.store.api.ObjectPosition;
+import org.ferrohsm.store.api.RowKey;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
@@ -74,6 +75,7 @@ public final class UnsavedKeys {
 
     /** The note of a key that is in no backup. */
     static Optional<UnsavedNote> find(StoreReader tx, UUID id) {
+        tx.prefetch(() -> List.of(ENTRY.key(), UnsavedNote.key(id)));
         return UnsavedNote.read(tx, id).filter(note -> note.seq() > of(tx).through);
     }
 
@@ -100,6 +102,8 @@ public final class UnsavedKeys {
 
     /** Notes a key, before it is stored. */
     static void add(StoreWriter tx, UnsavedNote note) {
+        // A store that knows the object to be new can also send it together with its next query.
+        tx.prefetch(() -> List.of(UnsavedNote.key(note.id()), RowKey.version(note.token(), note.id())));
         UnsavedKeys list = of(tx);
         UnsavedNote.read(tx, note.id()).ifPresent(former -> list.unlink(tx, former));
         list.sweep(tx, SWEPT_PER_KEY);

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.audit.cbor.RecordFields;
+import org.ferrohsm.store.api.RowKey;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.entry.EntryCodec;
@@ -105,6 +106,10 @@ public record UnsavedNote(
 
     static UUID uuid(ByteBuffer in) {
         return new UUID(in.getLong(), in.getLong());
+    }
+
+    static RowKey key(UUID id) {
+        return entry(id).key();
     }
 
     private static StoreEntry<UnsavedNote> entry(UUID id) {

@@ -163,7 +163,7 @@ class ClusterTest {
                                 .put(Cka.CKA_ID, new byte[] {(byte) ids.incrementAndGet()})
                                 .build());
         assertEquals(
-                Map.of("signature", 1, "signature after a change", 8, "search", 1, "new key", 10),
+                Map.of("signature", 1, "signature after a change", 5, "search", 1, "new key", 7),
                 Map.of(
                         "signature",
                         network.roundTrips(() -> signInTwoCalls(session, key)),

@@ -65,7 +65,7 @@ final class Site implements AutoCloseable {
     private final AtomicLong passed = new AtomicLong();
     private final AtomicLong stepped = new AtomicLong();
     private final Instant start = Instant.now();
-    final Clock clock = ((InstantSource) () -> start.plusNanos(passed.get() + stepped.get())).withZone(ZoneOffset.UTC);
+    final Clock clock;
 
     Site(Path folder) throws IOException {
         this(folder, Map.of());
@@ -91,6 +91,10 @@ final class Site implements AutoCloseable {
                 "serve.folder",
                 folder.toString()));
         settings.putAll(more);
+        // PostgreSQL refuses a node whose clock stands still.
+        clock = settings.get("store").startsWith("postgres:")
+                ? Clock.systemUTC()
+                : ((InstantSource) () -> start.plusNanos(passed.get() + stepped.get())).withZone(ZoneOffset.UTC);
         ConfigValues config = ConfigValues.load(
                 Map.of(
                         "HOME",
@@ -110,7 +114,7 @@ final class Site implements AutoCloseable {
         service.start();
     }
 
-    private static Object encoded(Administration target, String group, Class<?> type) {
+    private Object encoded(Administration target, String group, Class<?> type) {
         return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
             AdminOperation operation = AdminOperation.named(group + "." + method.getName());
             ByteBuffer request = ByteBuffer.allocate(1 << 18);
@@ -122,7 +126,12 @@ final class Site implements AutoCloseable {
             in.exactText();
             ByteBuffer answer = ByteBuffer.allocate(1 << 18);
             out = WireWriter.answer(answer, Call.C_Administer);
-            operation.answer(() -> target, in, out);
+            runtime.beginCall();
+            try {
+                operation.answer(() -> target, in, out);
+            } finally {
+                runtime.endCall();
+            }
             in = reader(answer, out);
             in.u32();
             in.signature(Call.C_Administer.response());

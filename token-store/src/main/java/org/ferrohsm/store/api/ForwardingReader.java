@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** A transaction that passes every read to another. A subclass overrides those that it changes. */
 public abstract class ForwardingReader implements StoreReader {
@@ -20,6 +21,11 @@ public abstract class ForwardingReader implements StoreReader {
     @Override
     public Optional<byte[]> entry(UUID scope, String name) {
         return tx.entry(scope, name);
+    }
+
+    @Override
+    public void prefetch(Supplier<List<RowKey>> rows) {
+        tx.prefetch(rows);
     }
 
     @Override

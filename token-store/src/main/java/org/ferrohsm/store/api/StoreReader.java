@@ -8,11 +8,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Reads inside one transaction. Byte arrays returned belong to the caller. */
 public interface StoreReader {
     /** The value put under {@code name} in {@code scope} (a token's id, or {@link Scopes#STORE}). */
     Optional<byte[]> entry(UUID scope, String name);
+
+    /** Says that these rows will be read soon, so that a remote store can fetch them in one round trip. No answer depends on it. */
+    default void prefetch(Supplier<List<RowKey>> rows) {}
 
     /** The names of all entries in a scope, in ascending order. */
     List<String> entryNames(UUID scope);

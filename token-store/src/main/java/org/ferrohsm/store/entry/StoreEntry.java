@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.ferrohsm.store.api.RowKey;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.entry.EntryKind.Sealing;
@@ -46,6 +47,11 @@ public final class StoreEntry<T> {
 
     public String name() {
         return name;
+    }
+
+    /** Its name for {@link StoreReader#prefetch}. */
+    public RowKey key() {
+        return RowKey.entry(scope, name);
     }
 
     public boolean exists(StoreReader tx) {

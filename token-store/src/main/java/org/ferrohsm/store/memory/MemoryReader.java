@@ -5,7 +5,6 @@ package org.ferrohsm.store.memory;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -76,7 +75,7 @@ class MemoryReader implements StoreReader {
 
     @Override
     public Optional<ObjectRow> object(UUID token, UUID object) {
-        return Optional.ofNullable(objects(token).get(object)).map(MemoryReader::copy);
+        return Optional.ofNullable(objects(token).get(object)).map(Rows::copy);
     }
 
     @Override
@@ -126,18 +125,6 @@ class MemoryReader implements StoreReader {
 
     static TokenRow copy(TokenRow row) {
         return new TokenRow(row.id(), row.slot(), row.sealed().clone());
-    }
-
-    static ObjectRow copy(ObjectRow row) {
-        Map<IndexColumn, byte[]> indexes = new EnumMap<>(IndexColumn.class);
-        row.indexes().forEach((column, value) -> indexes.put(column, value.clone()));
-        return new ObjectRow(
-                row.token(),
-                row.id(),
-                row.version(),
-                row.isPrivate(),
-                row.sealed().clone(),
-                indexes);
     }
 
     static AuditRow copy(AuditRow row) {

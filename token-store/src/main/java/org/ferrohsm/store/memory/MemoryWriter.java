@@ -112,7 +112,7 @@ final class MemoryWriter extends MemoryReader implements StoreWriter {
             throw conflict("Object " + row.id() + " exists or there is no token " + row.token() + ".");
         }
         lastPosition++;
-        ownObjects(row.token()).add(lastPosition, copy(row));
+        ownObjects(row.token()).add(lastPosition, Rows.copy(row));
         changed();
     }
 
@@ -134,7 +134,7 @@ final class MemoryWriter extends MemoryReader implements StoreWriter {
         if (held == null || held.version() != storedVersion) {
             throw conflict("There is no object " + row.id() + " of version " + storedVersion + ".");
         }
-        ownObjects(row.token()).replace(copy(row));
+        ownObjects(row.token()).replace(Rows.copy(row));
         changed();
     }
 

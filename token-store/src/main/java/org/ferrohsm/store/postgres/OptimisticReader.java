@@ -4,7 +4,7 @@ package org.ferrohsm.store.postgres;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import org.ferrohsm.store.api.RowKey;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +28,7 @@ final class OptimisticReader extends PostgresReader {
     }
 
     /** If not, the work has to be repeated in a transaction. */
+    @Override
     boolean isConsistent() {
         return consistent;
     }
@@ -43,10 +44,14 @@ final class OptimisticReader extends PostgresReader {
     }
 
     @Override
-    Optional<byte[]> value(RowKey key) {
-        requireOpen();
-        consistent &= !key.belongsToLog();
-        return consistent ? revision.rows().get(key, this, this::isConsistent) : super.value(key);
+    RowCache rows(RowKey first) {
+        return revision.rows();
+    }
+
+    @Override
+    boolean isCached(RowKey key) {
+        consistent &= !RowQuery.belongsToLog(key);
+        return consistent;
     }
 
     @Override

@@ -16,11 +16,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.IndexColumn;
 import org.ferrohsm.store.api.ObjectPosition;
 import org.ferrohsm.store.api.ObjectRow;
+import org.ferrohsm.store.api.RowKey;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.TokenRow;
@@ -81,8 +83,33 @@ abstract class PostgresReader implements StoreReader {
         }
     }
 
+    /** Whether all answers so far are from one state of the store. */
+    boolean isConsistent() {
+        return true;
+    }
+
+    /** Where the values of this transaction are kept. {@code first} is about to be read. */
+    abstract RowCache rows(RowKey first);
+
+    /** Whether a value can come from there. */
+    boolean isCached(RowKey key) {
+        return true;
+    }
+
     Optional<byte[]> value(RowKey key) {
-        return RowKey.fetch(this, List.of(key)).get(0);
+        requireOpen();
+        return isCached(key)
+                ? rows(key).get(key, this)
+                : new RowQuery(List.of(key)).send(this).get(0);
+    }
+
+    @Override
+    public final void prefetch(Supplier<List<RowKey>> rows) {
+        requireOpen();
+        List<RowKey> keys = rows.get();
+        if (!keys.isEmpty() && keys.stream().allMatch(this::isCached)) {
+            rows(keys.get(0)).prefetch(keys, this);
+        }
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.ferrohsm.store.api.Node;
+import org.ferrohsm.store.api.RowKey;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreException.Kind;
 import org.ferrohsm.store.api.StoreReader;
@@ -42,7 +43,7 @@ public final class PostgresStore implements TokenStore {
     private final History history = new History();
     private final Primary primary;
     private final SessionPool readers;
-    private final Map<RowKey, List<RowKey>> readTogether = new ConcurrentHashMap<>();
+    private final Map<RowKey, RowCache> readTogether = new ConcurrentHashMap<>();
     private final WriteTransactions writes;
     private final Semaphore snapshots = new Semaphore(READERS, true);
     private final SharedQuery refresh;

@@ -12,6 +12,7 @@ import java.util.UUID;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.IndexColumn;
 import org.ferrohsm.store.api.ObjectRow;
+import org.ferrohsm.store.api.RowKey;
 import org.ferrohsm.store.api.StoreConflictException;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreWriter;
@@ -22,11 +23,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The changes of one caller, made while the node holds the store's lock. */
 final class PostgresWriter extends PostgresReader implements StoreWriter {
-    private static final String INSERT_OBJECTS =
-            "INSERT INTO object (token, id, version, private, sealed, " + INDEX_NAMES
-                    + ") SELECT * FROM unnest(?::uuid[], ?::uuid[], ?::bigint[], ?::boolean[], ?::bytea[]"
-                    + ", ?::bytea[]".repeat(INDEXES.size())
-                    + ") AS given (owner) WHERE (SELECT true FROM token WHERE token.id = owner) ON CONFLICT DO NOTHING";
+    static final String INSERT_OBJECTS = "INSERT INTO object (token, id, version, private, sealed, " + INDEX_NAMES
+            + ") SELECT * FROM unnest(?::uuid[], ?::uuid[], ?::bigint[], ?::boolean[], ?::bytea[]"
+            + ", ?::bytea[]".repeat(INDEXES.size()) + ") AS given (owner)";
+    private static final String INSERT_FITTING_OBJECTS =
+            INSERT_OBJECTS + " WHERE (SELECT true FROM token WHERE token.id = owner) ON CONFLICT DO NOTHING";
     private static final String UPDATE_OBJECT = "UPDATE object SET (version, private, sealed, " + INDEX_NAMES
             + ") = (?, ?, ?" + ", ?::bytea".repeat(INDEXES.size()) + ") WHERE token = ? AND id = ? AND version = ?";
 
@@ -89,7 +90,7 @@ final class PostgresWriter extends PostgresReader implements StoreWriter {
         requireSuccess();
         List<@Nullable Object> all = new ArrayList<>();
         String before = (savepoint.isEmpty() || hasSavepoint ? "" : "SAVEPOINT " + savepoint + "; ")
-                + (flushFirst ? buffer.drain(all) : "");
+                + (flushFirst || buffer.hasObjects() ? buffer.drain(all) : "");
         Collections.addAll(all, parameters);
         hasSavepoint = !savepoint.isEmpty();
         flushFirst = false;
@@ -102,9 +103,14 @@ final class PostgresWriter extends PostgresReader implements StoreWriter {
     }
 
     @Override
+    RowCache rows(RowKey first) {
+        return buffer.stored();
+    }
+
+    @Override
     Optional<byte[]> value(RowKey key) {
         requireOpen();
-        return buffer.entry(key).or(() -> buffer.stored().get(key, this, () -> true));
+        return buffer.has(key) ? buffer.entry(key) : super.value(key);
     }
 
     @Override
@@ -129,16 +135,18 @@ final class PostgresWriter extends PostgresReader implements StoreWriter {
     @Override
     public void putEntry(UUID scope, String name, byte[] value) {
         makeRoom();
-        buffer.put(RowKey.entry(scope, name), value);
+        buffer.put(RowKey.entry(scope, name), Optional.of(value));
         entryChanged(scope, name);
     }
 
     @Override
     public void removeEntry(UUID scope, String name) {
         RowKey key = RowKey.entry(scope, name);
-        flushFirst = buffer.entry(key).isPresent();
-        buffer.stored().forget(key);
-        if (count(Timeouts.STATEMENT, "DELETE FROM entry WHERE scope = ? AND name = ?", scope, name) > 0) {
+        makeRoom();
+        // Whether the entry exists only matters if nothing else has made this writer's commit necessary.
+        if ((RowQuery.belongsToLog(key) ? hasChanged() : changedData)
+                || value(key).isPresent()) {
+            buffer.put(key, Optional.empty());
             entryChanged(scope, name);
         }
     }
@@ -183,7 +191,26 @@ final class PostgresWriter extends PostgresReader implements StoreWriter {
     @Override
     public void insertObjects(List<ObjectRow> rows) {
         rows.forEach(row -> Rows.check(row, 1));
+        makeRoom();
+        boolean canWait = rows.size() == 1 && isKnownToFit(rows.get(0));
         rows.forEach(row -> changing(row.token(), row.id()));
+        if (canWait) {
+            buffer.insert(rows.get(0));
+            changedData = true;
+        } else if (change(INSERT_FITTING_OBJECTS, columns(rows).toArray()) != rows.size()) {
+            throw conflict("A new object already exists, or there is no token "
+                    + rows.get(0).token() + ".");
+        }
+    }
+
+    /** Whether the transaction has seen that the token exists, and that the object does not. */
+    private boolean isKnownToFit(ObjectRow row) {
+        return buffer.stored().lacks(RowKey.version(row.token(), row.id()))
+                && buffer.stored().ifFetched(RowKey.token(row.token())).isPresent();
+    }
+
+    /** The parameters of {@link #INSERT_OBJECTS}. */
+    static List<Object> columns(List<ObjectRow> rows) {
         List<Object> columns = new ArrayList<>();
         columns.add(rows.stream().map(row -> row.token().toString()).toArray(String[]::new));
         columns.add(rows.stream().map(row -> row.id().toString()).toArray(String[]::new));
@@ -193,10 +220,7 @@ final class PostgresWriter extends PostgresReader implements StoreWriter {
         for (IndexColumn column : INDEXES) {
             columns.add(rows.stream().map(row -> row.indexes().get(column)).toArray(byte[][]::new));
         }
-        if (change(INSERT_OBJECTS, columns.toArray()) != rows.size()) {
-            throw conflict("A new object already exists, or there is no token "
-                    + rows.get(0).token() + ".");
-        }
+        return columns;
     }
 
     @Override

@@ -9,8 +9,11 @@ import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.ferrohsm.store.api.Node;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreException.Kind;
@@ -157,6 +160,24 @@ final class Primary {
         return state(session, Timeouts.STATEMENT, LOCK_STATE).head;
     }
 
+    /** The same, and in the same round trip {@code rows} gets its values, as they are under the lock. */
+    Commit lock(Session session, RowQuery query, RowCache rows) {
+        requireLease(session);
+        List<Optional<byte[]>> values = new ArrayList<>();
+        State state = state(session, slot -> {
+            List<State> states = new ArrayList<>(1);
+            session.queryEach(
+                    Timeouts.STATEMENT,
+                    LOCK_STATE + "; " + query.sql(),
+                    result -> row -> result == 0 ? states.add(State.of(row)) : values.add(RowQuery.value(row)),
+                    Stream.concat(Stream.of(slot), Stream.of(query.parameters()))
+                            .toArray());
+            return session.first(states);
+        });
+        rows.keep(query, values);
+        return state.head;
+    }
+
     /** Checks the clock again if it has moved far since {@code millis}: a time that is once on record holds for all nodes. */
     void requireClock(Session session, long millis) {
         if (!agreesWithClock(millis)) {
@@ -218,9 +239,14 @@ final class Primary {
     }
 
     private State state(Session session, Duration timeout, String sql) {
+        return state(session, slot -> session.one(timeout, sql, State::of, slot));
+    }
+
+    /** {@code query} runs {@link #STATE} for a slot of {@code recent_commit}. */
+    private State state(Session session, IntFunction<State> query) {
         Commit known = history.latest();
         long sent = node.clock().millis();
-        State state = session.one(timeout, sql, State::of, known == null ? 0 : known.slot());
+        State state = query.apply(known == null ? 0 : known.slot());
         long ahead = Math.max(0, sent - state.millis) + Math.min(0, node.clock().millis() - state.millis);
         if (!serves(session)) {
             session.close();

@@ -29,8 +29,10 @@ final class Session implements AutoCloseable {
     private final String host;
     private final long server;
 
-    /** Only {@link #keepAlive} ever competes for it. */
+    /** Only {@link #keepAlive} and {@link #rollbackIfDue} ever compete for it. */
     private final ReentrantLock inUse = new ReentrantLock();
+
+    private volatile boolean isRollbackDue;
 
     private volatile boolean closed;
 
@@ -58,7 +60,8 @@ final class Session implements AutoCloseable {
     <T> List<T> queryEach(
             Duration timeout, String sql, IntFunction<RowMapper<T>> mappers, @Nullable Object... parameters) {
         inUse.lock();
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+        try (PreparedStatement statement = connection.prepareStatement(isRollbackDue ? "ROLLBACK; " + sql : sql)) {
+            isRollbackDue = false;
             connection.setNetworkTimeout(Runnable::run, (int) timeout.toMillis());
             for (int i = 0; i < parameters.length; i++) {
                 statement.setObject(i + 1, parameters[i]);
@@ -89,7 +92,11 @@ final class Session implements AutoCloseable {
 
     /** The same where there has to be a row. */
     <T> T one(Duration timeout, String sql, RowMapper<T> mapper, @Nullable Object... parameters) {
-        List<T> rows = query(timeout, sql, mapper, parameters);
+        return first(query(timeout, sql, mapper, parameters));
+    }
+
+    /** The row that a query has to have. */
+    <T> T first(List<T> rows) {
         if (rows.isEmpty()) {
             throw new StoreException(
                     Kind.DAMAGED, "Rows were deleted from the store at " + host + "; restore it from a backup", null);
@@ -118,6 +125,25 @@ final class Session implements AutoCloseable {
             execute("ROLLBACK");
         } catch (StoreException e) {
             close();
+        }
+    }
+
+    /** Has the next statement end the transaction first. */
+    void rollbackLater() {
+        isRollbackDue = true;
+    }
+
+    /** Does that now, unless a statement has. Any thread may call it. */
+    void rollbackIfDue() {
+        if (inUse.tryLock()) {
+            try {
+                if (isRollbackDue) {
+                    isRollbackDue = false;
+                    rollback();
+                }
+            } finally {
+                inUse.unlock();
+            }
         }
     }
 

@@ -5,7 +5,13 @@ package org.ferrohsm.store.postgres;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.Executor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -14,6 +20,14 @@ final class SessionPool implements AutoCloseable {
     /** A session that has to be given back, and the result of its first step. */
     record Started<T>(Session session, T result) {}
 
+    /** Ends the transactions that no later call has ended. They would keep the server from removing old rows. */
+    private static final Executor SOON = CompletableFuture.delayedExecutor(
+            100,
+            TimeUnit.MILLISECONDS,
+            new ThreadPoolExecutor(
+                    0, Integer.MAX_VALUE, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), WriteTransactions::newThread));
+
+    private final AtomicBoolean isSweepDue = new AtomicBoolean();
     private final Primary primary;
     private final Duration silence;
     private final Deque<Session> idle = new ConcurrentLinkedDeque<>();
@@ -68,6 +82,18 @@ final class SessionPool implements AutoCloseable {
         }
         if (closed) {
             discardIdle();
+        }
+    }
+
+    /** Takes a session in a read-only transaction. That ends with the session's next statement, which saves a round trip. */
+    void giveBackReading(Session session) {
+        session.rollbackLater();
+        giveBack(session);
+        if (isSweepDue.compareAndSet(false, true)) {
+            SOON.execute(() -> {
+                isSweepDue.set(false);
+                idle.forEach(Session::rollbackIfDue);
+            });
         }
     }
 

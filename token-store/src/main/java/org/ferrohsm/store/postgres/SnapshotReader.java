@@ -3,19 +3,15 @@
 package org.ferrohsm.store.postgres;
 
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
+import org.ferrohsm.store.api.AuditRow;
+import org.ferrohsm.store.api.RowKey;
+import org.ferrohsm.store.support.Rows;
 import org.jspecify.annotations.Nullable;
 
 /** A read-only transaction, which begins in the round trip of its first query. */
 final class SnapshotReader extends PostgresReader implements AutoCloseable {
-    private static final int MOST_KEPT = 8;
     private static final int MOST_BEGINNINGS = 1024;
 
     private final Primary primary;
@@ -23,14 +19,14 @@ final class SnapshotReader extends PostgresReader implements AutoCloseable {
     private final long revision;
     private @Nullable Session session;
 
-    /** By the first value that a snapshot read, the values that the last such one went on to read. Shared by all of a store. */
-    private final Map<RowKey, List<RowKey>> readTogether;
+    /** By the first value that a snapshot read, what the last such snapshots went on to read. Shared by all of a store. */
+    private final Map<RowKey, RowCache> readTogether;
 
-    private final Map<RowKey, Optional<byte[]>> values = new HashMap<>();
-    private final Set<RowKey> asked = new LinkedHashSet<>();
+    private @Nullable RowKey beginning;
+    private RowCache rows = new RowCache();
 
     SnapshotReader(
-            PostgresUrl url, Primary primary, SessionPool pool, long revision, Map<RowKey, List<RowKey>> readTogether) {
+            PostgresUrl url, Primary primary, SessionPool pool, long revision, Map<RowKey, RowCache> readTogether) {
         super(url);
         this.primary = primary;
         this.pool = pool;
@@ -45,20 +41,28 @@ final class SnapshotReader extends PostgresReader implements AutoCloseable {
 
     /** Checks against the log read the same few values each time, so they come with the first one. */
     @Override
-    Optional<byte[]> value(RowKey key) {
+    RowCache rows(RowKey first) {
+        if (beginning == null) {
+            beginning = first;
+            rows = readTogether.getOrDefault(first, rows).next();
+        }
+        return rows;
+    }
+
+    /** Those checks also read the newest records. */
+    @Override
+    public List<AuditRow> audit(long fromSeq, int limit) {
         requireOpen();
-        if (asked.size() == MOST_KEPT && !values.containsKey(key)) {
-            return super.value(key);
-        }
-        if (!values.containsKey(key)) {
-            List<RowKey> keys = asked.isEmpty() ? readTogether.getOrDefault(key, List.of(key)) : List.of(key);
-            Iterator<Optional<byte[]>> fetched = RowKey.fetch(this, keys).iterator();
-            keys.forEach(each -> values.put(each, fetched.next()));
-        }
-        if (asked.size() < MOST_KEPT) {
-            asked.add(key);
-        }
-        return Objects.requireNonNull(values.get(key)).map(byte[]::clone);
+        Rows.checkPage(fromSeq, limit);
+        return rows(RowKey.AUDIT_TAIL)
+                .ifFetched(RowKey.AUDIT_TAIL)
+                .map(RowQuery::records)
+                .filter(tail -> tail.get(0).seq() <= fromSeq)
+                .map(tail -> tail.stream()
+                        .filter(row -> row.seq() >= fromSeq)
+                        .limit(limit)
+                        .toList())
+                .orElseGet(() -> super.audit(fromSeq, limit));
     }
 
     @Override
@@ -79,15 +83,15 @@ final class SnapshotReader extends PostgresReader implements AutoCloseable {
     @Override
     public void close() {
         end();
-        if (!asked.isEmpty()) {
+        if (beginning != null) {
             if (readTogether.size() >= MOST_BEGINNINGS) {
                 readTogether.clear();
             }
-            readTogether.put(asked.iterator().next(), List.copyOf(asked));
+            rows.clear();
+            readTogether.put(beginning, rows);
         }
         if (session != null) {
-            session.rollback();
-            pool.giveBack(session);
+            pool.giveBackReading(session);
         }
     }
 }

@@ -53,7 +53,8 @@ final class WriteTransaction implements GroupCommit.Transaction {
         this.primary = primary;
         this.history = history;
         this.pool = pool;
-        SessionPool.Started<Commit> started = pool.start(primary::lock);
+        RowQuery usual = rows.takeUsual();
+        SessionPool.Started<Commit> started = pool.start(candidate -> primary.lock(candidate, usual, rows));
         this.session = started.session();
         this.parent = started.result();
     }

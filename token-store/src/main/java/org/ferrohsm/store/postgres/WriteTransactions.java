@@ -17,11 +17,8 @@ final class WriteTransactions implements AutoCloseable {
     private final History history;
     private final SessionPool pool;
     private final Node node;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "ferrohsm-store");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(WriteTransactions::newThread);
 
     /** Ids only have to differ between nodes. They protect nothing against the database. */
     private final SplittableRandom ids = new SplittableRandom(UUID.randomUUID().getLeastSignificantBits());
@@ -40,6 +37,12 @@ final class WriteTransactions implements AutoCloseable {
         this.node = node;
         long period = Timeouts.KEEPALIVE.toMillis();
         timer.scheduleWithFixedDelay(this::keepAlive, period, period, TimeUnit.MILLISECONDS);
+    }
+
+    static Thread newThread(Runnable task) {
+        Thread thread = new Thread(task, "ferrohsm-store");
+        thread.setDaemon(true);
+        return thread;
     }
 
     WriteTransaction begin() {

@@ -2,7 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.store.support;
 
+import java.util.EnumMap;
+import java.util.Map;
 import org.ferrohsm.store.api.AuditRow;
+import org.ferrohsm.store.api.IndexColumn;
 import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.TokenRow;
 
@@ -28,6 +31,19 @@ public final class Rows {
     /** A page starts at 0 or later and holds at least one row. */
     public static void checkPage(long from, int limit) {
         require(from >= 0 && limit > 0, "A page starts at 0 or later and holds at least one row");
+    }
+
+    /** A row that shares no array with this one. */
+    public static ObjectRow copy(ObjectRow row) {
+        Map<IndexColumn, byte[]> indexes = new EnumMap<>(IndexColumn.class);
+        row.indexes().forEach((column, value) -> indexes.put(column, value.clone()));
+        return new ObjectRow(
+                row.token(),
+                row.id(),
+                row.version(),
+                row.isPrivate(),
+                row.sealed().clone(),
+                indexes);
     }
 
     private static void require(boolean condition, String rule) {

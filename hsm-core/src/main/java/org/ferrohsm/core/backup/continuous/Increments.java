@@ -26,6 +26,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.store.api.AuditRow;
+import org.ferrohsm.store.api.RowKey;
 import org.ferrohsm.store.api.StoreReader;
 import org.jspecify.annotations.Nullable;
 
@@ -139,6 +140,7 @@ final class Increments {
         Chain.End end = chain.end();
         Map<Note.Name, Note.Row> changed = new LinkedHashMap<>();
         BitSet noted = new BitSet();
+        Note.prefetch(tx, end.change() + 1, journal.last);
         for (long number = end.change() + 1; number <= journal.last; number++) {
             Note note = Note.load(parts.entries(), tx, journal, number)
                     .filter(each -> each.firstRecord() >= end.records() && each.endRecord() <= head.count())
@@ -176,6 +178,11 @@ final class Increments {
     private static List<Change> changes(StoreReader tx, Map<Note.Name, Note.Row> changed) {
         List<Note.Row> ordered = new ArrayList<>(changed.values());
         ordered.sort(Comparator.comparing(row -> row.name().kind()));
+        tx.prefetch(() -> ordered.stream()
+                .map(Note.Row::name)
+                .filter(name -> name.kind() == Note.Kind.ENTRY)
+                .map(name -> RowKey.entry(name.scope(), name.name()))
+                .toList());
         List<Change> changes = new ArrayList<>();
         long bytes = 0;
         for (Note.Row row : ordered) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.LongStream;
 import org.ferrohsm.core.backup.Change;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.store.api.IndexColumn;
@@ -88,6 +89,13 @@ record Note(UUID journal, long firstRecord, long endRecord, List<Row> rows) impl
 
     static Optional<Note> load(StateEntries entries, StoreReader tx, Journal journal, long number) {
         return entries.load(tx, entry(number)).filter(note -> note.journal.equals(journal.id));
+    }
+
+    /** Says that the notes with these numbers, and those between, will be loaded. */
+    static void prefetch(StoreReader tx, long first, long last) {
+        tx.prefetch(() -> LongStream.rangeClosed(first, last)
+                .mapToObj(number -> entry(number).key())
+                .toList());
     }
 
     void save(StateEntries entries, StoreWriter tx, long number) {

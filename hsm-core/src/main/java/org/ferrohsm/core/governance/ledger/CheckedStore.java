@@ -2,15 +2,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.governance.ledger;
 
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.store.api.RowKey;
 import org.ferrohsm.store.api.StoreLayer;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
-import org.ferrohsm.store.api.TokenStore;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,14 +24,16 @@ public final class CheckedStore extends StoreLayer implements Transactions.Check
     private record Remembered(long revision, Confirmed confirmed) {}
 
     final Coverage coverage;
+    private final LayeredStore layered;
     private final Map<UUID, Remembered> remembered = new ConcurrentHashMap<>();
 
     // Not static: a thread may be in a transaction of one store and read another.
     @SuppressWarnings("ThreadLocalUsage")
     private final ThreadLocal<@Nullable CheckedReader> transaction = new ThreadLocal<>();
 
-    public CheckedStore(TokenStore raw, Coverage coverage) {
+    public CheckedStore(LayeredStore raw, Coverage coverage) {
         super(raw);
+        this.layered = raw;
         this.coverage = coverage;
     }
 
@@ -73,6 +78,14 @@ public final class CheckedStore extends StoreLayer implements Transactions.Check
             T result = work.apply(writer);
             writer.finish();
             return result;
+        }));
+    }
+
+    @Override
+    public List<RowKey> dryRun(Consumer<? super StoreWriter> work) {
+        return layered.dryRun(tx -> run(new CheckedWriter(this, tx), writer -> {
+            work.accept(writer);
+            return true;
         }));
     }
 

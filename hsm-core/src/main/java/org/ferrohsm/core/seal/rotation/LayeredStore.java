@@ -3,7 +3,9 @@
 package org.ferrohsm.core.seal.rotation;
 
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.ferrohsm.audit.log.LongestHead;
@@ -11,7 +13,9 @@ import org.ferrohsm.core.seal.RootEntry;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootKeys;
 import org.ferrohsm.core.seal.SealKeySource;
+import org.ferrohsm.store.DryRun;
 import org.ferrohsm.store.WriteCheck;
+import org.ferrohsm.store.api.RowKey;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreLayer;
 import org.ferrohsm.store.api.StoreReader;
@@ -137,6 +141,23 @@ public final class LayeredStore extends StoreLayer {
     public <T> T write(Function<? super StoreWriter, T> work) {
         Interceptor around = interceptor;
         return around == null ? writeLayered(work) : around.write(this::writeLayered, work);
+    }
+
+    /**
+     * Runs {@code work} as a {@link DryRun}, which takes no lock and changes nothing.
+     *
+     * @return the rows that it has touched
+     */
+    public List<RowKey> dryRun(Consumer<? super StoreWriter> work) {
+        RootKeys assumed = known.latest();
+        return longest.reading(() -> raw.read(tx -> {
+            DryRun changes = new DryRun(tx);
+            RootKeys keys = new LayeredReader(tx, known, assumed).keys();
+            return run(new LayeredWriter(changes, known, keys, random), writer -> {
+                work.accept(writer);
+                return changes.touched();
+            });
+        }));
     }
 
     /** From now on every write passes {@code around}, except those that only re-encrypt rows. */
