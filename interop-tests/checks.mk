@@ -383,6 +383,11 @@ bench-core.about = the default: the library, the provider and the core. WHAT can
 bench-core.packages = build test bench cluster lint-python
 bench-core.run = benchmarks/run.sh $(filter-out core,$(WHAT))
 
+bench-production.about = a server and a cluster with a policy, backups and an anchor, against Vault. ONLY (trips lock apply rates network size) and STORE (sqlite or postgres) select parts
+bench-production.packages = cluster bench
+bench-production.run = $(WITH_VAULT) $(PYTHON) benchmarks/production.py dist $(if $(ONLY),--only $(ONLY)) $(STORE:%=--store %) \
+	$(SECONDS:%=--seconds %) $(ROUNDS:%=--rounds %)
+
 bench-symmetric.about = HMAC, CBC and GCM through a private daemon and the machine's, against SoftHSM2
 bench-symmetric.packages = bench
 bench-symmetric.run = benchmarks/run.sh default --only operations $(patsubst %,--operation %,hmac_sha256_1k cbcpad_1k gcm_1k gcm_16k)

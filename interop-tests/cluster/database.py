@@ -150,9 +150,13 @@ class Proxy:
             sink.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
             while data := source.recv(65536):
                 self.flowing.wait()
+                self.passes(source, sink)
                 sink.sendall(data)
         self.flowing.wait()
         self.cut([source, sink])
+
+    def passes(self, source, sink):
+        """A subclass can watch the traffic here."""
 
     def cut(self, sockets=None):
         for each in sockets or list(self.sockets):
