@@ -143,10 +143,12 @@ def during_apply(site: Production, clients: Clients) -> Rows:
         waiting.wait()
 
     signing_times(callers, partial(time.sleep, 1))
-    usuals = signing_times(callers, partial(time.sleep, 4))
+    before = signing_times(callers, partial(time.sleep, 2))
     waits = signing_times(callers, wait)
     votes[0]()
     applies = signing_times(callers, partial(site.sh, command))
+    # The usual times are from before and after, because Java is still compiling.
+    usuals = [first + last for first, last in zip(before, signing_times(callers, partial(time.sleep, 2)), strict=True)]
     for signer, usual, *others in zip(("with a lease", "that needs a new lease"), usuals, waits, applies, strict=True):
         yield f"usual time of a signature {signer}: median, worst", f"{median(usual):.1f} ms, {max(usual):,.0f} ms"
         for phase, times in zip(("asks and waits for votes", "is carried out"), others, strict=True):
