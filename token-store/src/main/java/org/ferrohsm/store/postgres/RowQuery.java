@@ -8,6 +8,8 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,9 +26,11 @@ record RowQuery(List<RowKey> keys) {
     private static final int SMALL = 16_384;
     private static final int TAIL = 4;
 
-    private static final List<String> SINGLE = Stream.of(Kind.values())
-            .map(kind -> "SELECT " + subquery(kind) + " FROM (SELECT ?::uuid, ?::text, 1) AS k (scope, name, place)")
-            .toList();
+    private static final Map<Kind, String> SINGLE = Stream.of(Kind.values())
+            .collect(Collectors.toMap(
+                    kind -> kind,
+                    kind -> "SELECT " + subquery(kind)
+                            + " FROM (SELECT ?::uuid, ?::text, 1) AS k (scope, name, place)"));
 
     private static final String MIXTURE = "SELECT CASE k.kind"
             + Stream.of(Kind.values())
@@ -79,7 +83,7 @@ record RowQuery(List<RowKey> keys) {
     }
 
     String sql() {
-        return keys.size() == 1 ? SINGLE.get(keys.get(0).kind().ordinal()) : MIXTURE;
+        return keys.size() == 1 ? Objects.requireNonNull(SINGLE.get(keys.get(0).kind())) : MIXTURE;
     }
 
     Object[] parameters() {
