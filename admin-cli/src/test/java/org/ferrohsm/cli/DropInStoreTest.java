@@ -128,6 +128,14 @@ class DropInStoreTest extends LineTest {
     }
 
     @Test
+    void a_damaged_token_does_not_make_the_other_one_the_default() throws IOException {
+        run(ExitCode.OK, "token init --label other --pin env:PIN" + SO);
+        write(DropInStore.TOKEN_FILE, "something else");
+        assertContains(run(ExitCode.AMBIGUOUS, "key list --pin env:PIN").err(), "--token");
+        run(ExitCode.OK, "key list --pin env:PIN --token other");
+    }
+
+    @Test
     void a_webhook_is_refused() throws IOException {
         Files.writeString(folder.resolve("url"), "https://chat.example/hook");
         String add = "webhook add team --format slack --url file:%url" + SO;

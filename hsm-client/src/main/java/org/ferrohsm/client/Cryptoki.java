@@ -3,8 +3,10 @@
 package org.ferrohsm.client;
 
 import java.util.List;
+import java.util.function.Consumer;
 import org.ferrohsm.core.admin.Administration;
 import org.ferrohsm.core.call.TokenInfo;
+import org.ferrohsm.core.fault.HsmException;
 
 /**
  * A way to tokens, and one application there, which has a login of its own. Nothing is opened before it is needed. Safe for
@@ -17,6 +19,11 @@ public interface Cryptoki extends AutoCloseable {
      * @throws org.ferrohsm.core.fault.HsmException if they cannot be reached
      */
     List<TokenInSlot> tokens();
+
+    /** The same, where {@code skipped} is told why each token is left out that does not open. */
+    default List<TokenInSlot> tokens(Consumer<HsmException> skipped) {
+        return tokens();
+    }
 
     /** C_GetTokenInfo. */
     TokenInfo tokenInfo(long slot);

@@ -4,6 +4,7 @@ package org.ferrohsm.embedded;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.client.TokenInSlot;
@@ -32,6 +33,11 @@ final class FolderCryptoki implements Cryptoki {
 
     @Override
     public List<TokenInSlot> tokens() {
+        return tokens(failure -> config.failures().failed("listing a token", failure));
+    }
+
+    @Override
+    public List<TokenInSlot> tokens(Consumer<HsmException> skipped) {
         List<TokenInSlot> found = new ArrayList<>();
         List<Long> slots = folder().slots();
         for (long slot : slots.subList(0, slots.size() - 1)) {
@@ -40,7 +46,7 @@ final class FolderCryptoki implements Cryptoki {
                 found.add(new TokenInSlot(slot, info.label(), info.serial()));
             } catch (HsmException e) {
                 // A token that does not open, or has just been deleted, must not hide the others.
-                config.failures().failed("listing a token", e);
+                skipped.accept(e);
             }
         }
         return found;

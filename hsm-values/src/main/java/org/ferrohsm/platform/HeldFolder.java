@@ -124,7 +124,7 @@ public final class HeldFolder implements Closeable {
         if (!before.isEmpty()) {
             LockSupport.parkNanos(TICK.toNanos());
         }
-        Path target = path.resolve(Files.readSymbolicLink(path.resolve(name)));
+        Path target = Links.target(path.resolve(name));
         boolean isSame = Files.getOwner(path.resolve(name), NOFOLLOW_LINKS).equals(link.owner())
                 && path.toRealPath().equals(path)
                 && before.equals(changeTimes());

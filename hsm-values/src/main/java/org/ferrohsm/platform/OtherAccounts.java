@@ -49,7 +49,7 @@ public final class OtherAccounts {
                 return Optional.of(writers(folder));
             }
             if (Files.isSymbolicLink(entry)) {
-                Path target = folder.resolve(Files.readSymbolicLink(entry));
+                Path target = Links.target(entry);
                 if (folder.startsWith("/proc") && !Files.exists(target)) {
                     // An open pipe, as in /dev/stdin, has no path.
                     return Optional.empty();
@@ -117,6 +117,15 @@ public final class OtherAccounts {
     /** Root's own group counts too, since its bits can be an ACL's mask. Kubernetes gives its volumes every permission, and mounts them read-only. */
     private static boolean isWritableByOther(Path path) throws IOException {
         return has(path, WORLD_WRITE | GROUP_WRITE) && !isOnReadOnlyMount(path);
+    }
+
+    /** Whether it is a link of another account's, or a folder in which every account can replace what is there. */
+    public static boolean isOpenStep(Path path) {
+        try {
+            return Files.isSymbolicLink(path) ? isOwnedByOther(path) : isWorldWritable(path) && !isSticky(path);
+        } catch (IOException e) {
+            return true;
+        }
     }
 
     /** Whether only the owner of something in this folder, or the folder's, can rename it. */

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -75,6 +76,36 @@ class OtherAccountsTest {
         assertEquals("none", way(first));
         Accounts.give(theirs, "uid:4242");
         assertEquals(theirs + " belongs to uid:4242", way(first));
+    }
+
+    @Test
+    void a_slash_after_a_link_does_not_hide_it() throws Exception {
+        Path theirs = Files.createDirectory(folder.resolve("theirs"));
+        Files.createSymbolicLink(theirs.resolve("last"), Path.of("../inner"));
+        Files.createSymbolicLink(folder.resolve("second"), Path.of("theirs/last"));
+        Accounts.give(theirs, "uid:4242");
+        for (String target : List.of("second/", "second//.", "second/.")) {
+            // Java would remove the slash.
+            Path first = folder.resolve("first");
+            assertEquals(
+                    0,
+                    new ProcessBuilder("ln", "-sfn", target, first.toString())
+                            .start()
+                            .waitFor());
+            assertEquals(theirs + " belongs to uid:4242", way(first.resolve("file")), target);
+        }
+    }
+
+    @Test
+    void a_link_of_another_account_and_a_folder_for_all_are_open_steps() throws IOException {
+        Path link = Files.createSymbolicLink(folder.resolve("link"), inner);
+        assertFalse(OtherAccounts.isOpenStep(link));
+        Files.setAttribute(link, "unix:uid", 4242, LinkOption.NOFOLLOW_LINKS);
+        assertTrue(OtherAccounts.isOpenStep(link));
+        chmod(inner, "1777");
+        assertFalse(OtherAccounts.isOpenStep(inner));
+        chmod(inner, "777");
+        assertTrue(OtherAccounts.isOpenStep(inner));
     }
 
     @Test

@@ -5,6 +5,8 @@ package org.ferrohsm.cli.command;
 import java.util.List;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.input.TokenChoice;
+import org.ferrohsm.cli.output.CliException;
+import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.text.ShellCommand;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -32,6 +34,12 @@ public class TokenOption {
         if (tokens.isEmpty()) {
             // Tokens that cannot be used are left out of the list. Asking for one fails with the reason.
             tokens = hsm.damagedSlots().stream().map(hsm::token).toList();
+        } else if (token == null && tokens.size() == 1 && !hsm.damagedSlots().isEmpty()) {
+            // Which token is meant must not depend on which of them open.
+            throw new CliException(
+                    ExitCode.AMBIGUOUS,
+                    "there are several tokens, and only " + tokens.get(0).described()
+                            + " opens: choose it with --token LABEL, SERIAL or slot:N, or run `ferrohsm doctor`");
         }
         return TokenChoice.of(token, tokens);
     }

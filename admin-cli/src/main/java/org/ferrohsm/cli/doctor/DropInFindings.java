@@ -69,10 +69,12 @@ public final class DropInFindings {
     private static Optional<Finding> ofOther(DropInStore store, Path folder) {
         String name = String.valueOf(folder.getFileName());
         if (name.startsWith(DropInStore.OLD_FOLDER + ".old-")) {
-            return Optional.of(Findings.warning(
-                    CHECK,
-                    folder + " has the tokens as they were before their migration, also keys that were deleted since",
-                    "take out what you keep there, such as the old logs in anchors, and remove it"));
+            return Optional.of(
+                    Findings.warning(
+                            CHECK,
+                            folder
+                                    + " has the tokens as they were before their migration, also keys that were deleted since",
+                            "check that the migrated tokens work, take out what you keep there, such as the old logs in anchors, and remove it"));
         }
         boolean isSoftHsms = Files.exists(folder.resolve("token.object")) || Files.exists(folder.resolve("sqlite3.db"));
         if (!isSoftHsms

@@ -11,6 +11,7 @@ import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.text.ShellCommand;
 import org.ferrohsm.core.text.SmallText;
+import org.ferrohsm.platform.OtherAccounts;
 
 /** Work on the files of the daemon or the service. It is done as that account, so its links lead only where it can go itself. */
 record AccountFiles(ServerSystem system, String user) {
@@ -68,6 +69,7 @@ record AccountFiles(ServerSystem system, String user) {
     private boolean isExposed(Path path, int linksLeft) {
         for (Path each = path.getParent(); each != null; each = each.getParent()) {
             if (system.isAccountsFolder(each)
+                    || OtherAccounts.isOpenStep(each)
                     || (Files.isSymbolicLink(each)
                             && (linksLeft == 0 || isExposed(Disk.nextStep(each).resolve("."), linksLeft - 1)))) {
                 return true;

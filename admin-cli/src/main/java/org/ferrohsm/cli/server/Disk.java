@@ -22,6 +22,7 @@ import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.platform.Durable;
 import org.ferrohsm.platform.HeldFolder;
+import org.ferrohsm.platform.Links;
 import org.ferrohsm.platform.PrivateFiles;
 
 /** Files by path, each written whole or not at all, and flushed. In another account's folders, root uses {@link AccountFiles}. */
@@ -56,7 +57,7 @@ final class Disk {
 
     /** What a link names, without following further links. */
     static Path nextStep(Path link) {
-        return on(link, () -> link.resolveSibling(Files.readSymbolicLink(link)));
+        return on(link, () -> Links.target(link));
     }
 
     /** Always the same name, so that the next run removes what a killed one has left. */

@@ -60,9 +60,10 @@ record PlaceSetup(ServerSystem system, HsmConfig config) {
                     + " to replace that store's machine, or name an empty folder");
         }
         return new Step("Give " + folder + " to the daemon, for its backups.", () -> {
-            if (!isExposed(Files.isSymbolicLink(folder) ? marker : folder)) {
+            boolean isLink = Files.isSymbolicLink(folder);
+            if (!isExposed(isLink ? marker : folder)) {
                 setUp(place);
-                new AccountSetup(system).give(folder, Layout.DAEMON_USER);
+                new AccountSetup(system).give(isLink ? folder.resolve(".") : folder, Layout.DAEMON_USER);
             } else if (Files.notExists(marker)) {
                 Path model = system.layout().scratch().resolve("place");
                 setUp(BackupPlaces.of(config, model.toString()));

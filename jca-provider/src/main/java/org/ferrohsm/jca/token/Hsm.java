@@ -44,11 +44,14 @@ final class Hsm {
 
     private Hsm(Supplier<Cryptoki> applications, Function<RemoteTokens.Found, List<IneffectiveSetting>> ineffective) {
         Cryptoki first = applications.get();
-        listing = retry -> new RemoteTokens.Listing(
-                first.tokens().stream()
-                        .map(token -> new RemoteTokens.Found(token, applications, first, true))
-                        .toList(),
-                List.of());
+        listing = retry -> {
+            List<HsmException> missing = new ArrayList<>();
+            return new RemoteTokens.Listing(
+                    first.tokens(missing::add).stream()
+                            .map(token -> new RemoteTokens.Found(token, applications, first, true))
+                            .toList(),
+                    missing);
+        };
         ending = first::close;
         isSeveral = false;
         isRemote = false;
@@ -101,7 +104,9 @@ final class Hsm {
         List<RemoteTokens.Found> found = matching(all, config);
         // Which of several tokens is meant must not depend on which of them answer.
         boolean ambiguous = found.size() > 1
-                || (isSeveral && config.token().isEmpty() && config.serial().isEmpty());
+                || ((isSeveral || !all.missing().isEmpty())
+                        && config.token().isEmpty()
+                        && config.serial().isEmpty());
         if (found.isEmpty() || ambiguous) {
             throw notPresent(all, ambiguous);
         }
@@ -127,8 +132,10 @@ final class Hsm {
 
     private static HsmException notPresent(RemoteTokens.Listing all, boolean ambiguous) {
         if (all.found().isEmpty()) {
-            return Fault.TOKEN_NOT_PRESENT.because(
-                    "the store has no initialised token: make one with ferrohsm token init");
+            return Fault.TOKEN_NOT_PRESENT.because(all.missing().stream()
+                    .map(why -> "no token is available: " + why.getMessage())
+                    .findFirst()
+                    .orElse("the store has no initialised token: make one with ferrohsm token init"));
         }
         return Fault.TOKEN_NOT_PRESENT.because((ambiguous ? "more than one token matches" : "no token matches")
                 + "; set token = LABEL or serial = SERIAL in the provider's configuration. Available: "

@@ -199,7 +199,7 @@ public final class FileStore extends SnapshotStore {
     }
 
     private static StoreException failure(Path path, IOException cause) {
-        String restore = "restore a backup with --store softhsm2:" + path;
+        String restore = "restore a backup with --store softhsm2:SUBFOLDER/ferrohsm.token";
         if (cause instanceof TokenFile.FormatException) {
             return new StoreException(
                     Kind.DAMAGED,
