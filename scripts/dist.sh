@@ -15,13 +15,21 @@ case $(uname -m) in
     *) echo "no native libraries for $(uname -m): FerroHSM runs on x86_64 and aarch64" >&2; exit 1 ;;
 esac
 changed=''
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
 
 # put MODE FILE TARGET
 put() {
     cmp -s "$2" "$3" && return
     install -D -m "$1" "$2" "$3"
     # The archives and the help do not depend on the C code or on the manual.
-    case $2:$3 in pkcs11-native/* | *:"$dist"/share/doc/*) ;; *) changed=yes ;; esac
+    case $2:$3 in pkcs11-native/* | "$work"/stripped:* | *:"$dist"/share/doc/*) ;; *) changed=yes ;; esac
+}
+
+# put_binary FILE TARGET: puts it without debugging information. The names of functions stay, for crash reports.
+put_binary() {
+    strip --strip-debug -o "$work/stripped" "$1"
+    put 755 "$work/stripped" "$2"
 }
 
 # thin JAR: puts it without the jars nested in it, which lie next to it here.
@@ -35,12 +43,8 @@ thin() {
 
 # unpack JAR FOLDER-IN-JAR LIBRARY
 unpack() {
-    if [ ! -e "$dist/lib/native/$3" ] || [ "$1" -nt "$dist/lib/native/$3" ]; then
-        scratch=$(mktemp -d)
-        (cd "$scratch" && "$jar" xf "$1" "$2/$3")
-        install -D -m 755 "$scratch/$2/$3" "$dist/lib/native/$3"
-        rm -r "$scratch"
-    fi
+    unzip -q -o -j "$1" "$2/$3" -d "$work"
+    put_binary "$work/$3" "$dist/lib/native/$3"
 }
 
 for folder in $build/java/*/; do
@@ -58,6 +62,10 @@ for file in "$@"; do
         # Without it, jffi can never fall back on unpacking its library into a temporary folder.
         */jffi-*-native.jar) continue ;;
         */ferrohsm-embedded-*) thin "$file"; continue ;;
+        */sqlite-jdbc-*)
+            scripts/trim-sqlite.sh "$file" "Linux[^/]*/$machine" "$work/${file##*/}"
+            file=$work/${file##*/}
+            ;;
     esac
     put 644 "$file" "$dist/lib/java/${file##*/}"
 done
@@ -75,21 +83,23 @@ fi
 # The machine's daemon and `ferrohsm selftest` compare the jars with these.
 (cd "$dist/lib/java" && find . -name '*.jar' | cut -c3- | LC_ALL=C sort | xargs sha256sum >SHA256SUMS)
 
-put 755 pkcs11-native/target/libferrohsm-pkcs11.so "$dist/lib/libferrohsm-pkcs11.so"
+put_binary pkcs11-native/target/libferrohsm-pkcs11.so "$dist/lib/libferrohsm-pkcs11.so"
 for program in import seal; do
     put 755 pkcs11-helper/src/dist/helper.sh "$dist/lib/native/ferrohsm-$program-pkcs11"
 done
 for program in client-check private-daemon; do
-    put 755 "pkcs11-native/target/ferrohsm-$program" "$dist/lib/native/ferrohsm-$program"
+    put_binary "pkcs11-native/target/ferrohsm-$program" "$dist/lib/native/ferrohsm-$program"
 done
-put 755 pkcs11-native/target/libferrohsm-platform.so "$dist/lib/native/libferrohsm-platform.so"
+put_binary pkcs11-native/target/libferrohsm-platform.so "$dist/lib/native/libferrohsm-platform.so"
 # The build has said which of these it left out, and why.
-for file in 755:libferrohsm-argon2.so 755:libferrohsm-tls.so 644:libferrohsm-tls.properties \
-    755:libferrohsm-pq.so 644:libferrohsm-pq.properties 644:libferrohsm-pq.licence; do
-    [ ! -e "pkcs11-native/target/${file#*:}" ] || put "${file%:*}" "pkcs11-native/target/${file#*:}" "$dist/lib/native/${file#*:}"
+for file in libferrohsm-argon2.so libferrohsm-tls.so libferrohsm-pq.so; do
+    [ ! -e "pkcs11-native/target/$file" ] || put_binary "pkcs11-native/target/$file" "$dist/lib/native/$file"
+done
+for file in libferrohsm-tls.properties libferrohsm-pq.licence; do
+    [ ! -e "pkcs11-native/target/$file" ] || put 644 "pkcs11-native/target/$file" "$dist/lib/native/$file"
 done
 for file in softhsm2/libsofthsm2.so softhsm2/softhsm2-util; do
-    [ ! -e "pkcs11-native/target/$file" ] || put 755 "pkcs11-native/target/$file" "$dist/lib/$file"
+    [ ! -e "pkcs11-native/target/$file" ] || put_binary "pkcs11-native/target/$file" "$dist/lib/$file"
 done
 for file in $(cd admin-cli/src/dist && find . -type f); do
     mode=644

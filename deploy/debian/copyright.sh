@@ -3,9 +3,22 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # copyright.sh PACKAGE OPENSSL: the copyright file of a Debian package, with the licenses of the libraries in it. OPENSSL is a version.
+lib=$(dirname "$0")/../../admin-cli/src/dist/lib
+
+# notices FILE: the notices of the library in that row of native-libraries.tsv, as the text of a field
+notices() {
+    sed 's/[[:space:]]*$//; s/^$/./; s/^/ /' "$lib/$(awk -F '\t' -v file="$1" '$1 == file { print $7 }' "$lib/native-libraries.tsv")"
+}
+
 cat <<END
 Format: https://www.debian.org/doc/packaging-manuals/copyright-format/1.0/
 Upstream-Name: FerroHSM
+END
+awk -F '\t' -v package="$1" -v openssl="$2" '!/^#/ && package == ($1 == "ferrohsm-tls" ? "libferrohsm-tls" : "libferrohsm-java") {
+    if (!rows++) print "Comment: This package contains native code of these projects."
+    print " - " $3 " " ($4 == "-" ? openssl : $4) " (" $5 ") " $8
+}' "$lib/native-libraries.tsv"
+cat <<END
 
 Files: *
 Copyright: 2026 The FerroHSM authors
@@ -51,8 +64,26 @@ License: MIT
  PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
  LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM, OUT OF OR IN CONNECTION WITH THE SOFTWARE OR
  THE USE OR OTHER DEALINGS IN THE SOFTWARE.
-Comment: The other libraries there (SQLite JDBC, Jackson, Amazon Corretto Crypto Provider, JNR, Endive) are under the Apache License 2.0,
- SLF4J, jnr-x86asm, the libffi in libjffi and the SLIP-39 word list in hsm-core (by SatoshiLabs) under the license above; SQLite itself is in the public domain.
+Comment: The other libraries there (SQLite JDBC, Jackson, JNR, Endive) are under the Apache License 2.0,
+ SLF4J, jnr-x86asm and the SLIP-39 word list in hsm-core (by SatoshiLabs) under the license above; SQLite itself is in the public domain.
+
+Files: usr/lib/ferrohsm/lib/java/AmazonCorrettoCryptoProvider-*.jar usr/lib/ferrohsm/lib/native/libamazonCorrettoCryptoProvider.so
+Copyright: Amazon.com, Inc. or its affiliates
+ The OpenSSL Project, Eric Young, Google Inc. and the fiat-crypto authors
+License: Apache-2.0 and ISC and OpenSSL and MIT
+ The provider is under the Apache License, version 2.0, which Debian systems have in /usr/share/common-licenses/Apache-2.0.
+ The GCC Runtime Library Exception puts no conditions on its copy of libstdc++ and libgcc. These are the notices of its AWS-LC:
+ .
+$(notices amazonCorrettoCryptoProvider | sed '/^ Licenses for support code/,/^ ISC license for AWS-LC content/{/^ ISC license for/!d;}')
+
+Files: usr/lib/ferrohsm/lib/native/libjffi-*.so
+Copyright: The jffi authors
+ Anthony Green, Red Hat, Inc. and others
+License: Apache-2.0 and MIT
+ jffi is under the Apache License, version 2.0, which Debian systems have in /usr/share/common-licenses/Apache-2.0.
+ This is the notice of its libffi:
+ .
+$(notices jffi)
 
 Files: usr/lib/ferrohsm/lib/native/libferrohsm-pq.*
 Copyright: 2026 The FerroHSM authors
@@ -70,7 +101,7 @@ License: Apache-2.0 and ISC
  SHALL THE AUTHOR BE LIABLE FOR ANY SPECIAL, DIRECT, INDIRECT, OR CONSEQUENTIAL DAMAGES OR ANY DAMAGES WHATSOEVER RESULTING FROM
  LOSS OF USE, DATA OR PROFITS, WHETHER IN AN ACTION OF CONTRACT, NEGLIGENCE OR OTHER TORTIOUS ACTION, ARISING OUT OF OR IN
  CONNECTION WITH THE USE OR PERFORMANCE OF THIS SOFTWARE.
-Comment: It contains parts of AWS-LC and OpenSSL. libferrohsm-pq.properties has their versions, and libferrohsm-pq.licence AWS-LC's notices.
+Comment: It contains parts of AWS-LC and OpenSSL. libferrohsm-pq.licence has AWS-LC's notices.
 
 Files: usr/lib/ferrohsm/lib/java/asm-*.jar
 Copyright: 2000-2011 INRIA, France Telecom

@@ -32,7 +32,7 @@ the documentation.
 
 %package -n libferrohsm-java
 Summary: Software HSM: provider for Java programs
-License: Apache-2.0 AND MIT AND BSD-2-Clause AND BSD-3-Clause AND ISC
+License: Apache-2.0 AND MIT AND BSD-2-Clause AND BSD-3-Clause AND ISC AND OpenSSL AND blessing AND GPL-3.0-or-later WITH GCC-exception-3.1
 Requires: (java-17-headless or java-21-headless or java-25-headless or java-headless >= 1:17)
 Requires: coreutils, gawk
 Recommends: libargon2

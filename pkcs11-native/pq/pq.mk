@@ -57,11 +57,6 @@ $(eval $(call pq,$(OUT)/asan,$(SANITIZE),$(OUT)/release))
 $(OUT)/libferrohsm-pq.so: $(OUT)/release/libferrohsm-pq.so
 	cp $< $@
 
-# What is inside, for the SBOM and the notices.
-$(OUT)/libferrohsm-pq.properties: pq/Cargo.lock | $(CRATES)
-	sed -n 's/^#define AWSLC_VERSION_NUMBER_STRING "\(.*\)"/aws-lc=\1/p' $(AWS_LC)/include/openssl/base.h >$@
-	echo 'openssl=$(SLH_DSA_SOURCE)' >>$@
-
 $(OUT)/libferrohsm-pq.licence: pq/Cargo.lock | $(CRATES)
 	cp $(AWS_LC)/LICENSE $@
 
@@ -74,7 +69,7 @@ $(CRATES):
 .PHONY: pq test-pq
 pq:
 	@if [ -n "$(PQ_PROCESSOR)" ] && { [ -d $(CRATES) ] || { command -v cargo >/dev/null && $(MAKE) $(CRATES); }; }; then \
-		$(MAKE) $(addprefix $(OUT)/libferrohsm-pq.,so properties licence); else echo "$(NO_PQ)" >&2; fi
+		$(MAKE) $(addprefix $(OUT)/libferrohsm-pq.,so licence); else echo "$(NO_PQ)" >&2; fi
 
 test-pq: pq $(CRATES)  ## the native post-quantum engine in a JVM, plain and with ASan and UBSan
 	@$(MAKE) $(OUT)/asan/libferrohsm-pq.so

@@ -37,6 +37,13 @@ unpack() {
     chmod 755 "$native/${2##*/}"
 }
 
+# add_sqlite LIBRARY PLATFORMS: unpacks the one, and keeps the others in the jar
+add_sqlite() {
+    sqlite=$(ls target/java/sqlite-jdbc-*.jar)
+    unpack "$sqlite" "org/sqlite/native/$1"
+    scripts/trim-sqlite.sh "$sqlite" "$2" "$jars/${sqlite##*/}"
+}
+
 # Keeps the command, the provider and the private daemon, with the jars that they name.
 remove_what_needs_linux() {
     wanted=" ferrohsm-cli.jar ferrohsm-jca.jar ferrohsm-pkcs11-bridge.jar "
@@ -70,8 +77,9 @@ add_accp() {
 use_arm_dependencies() {
     remove_accp
     add_accp linux-aarch_64
-    unpack "$sqlite" org/sqlite/native/Linux/aarch64/libsqlitejdbc.so
+    add_sqlite Linux/aarch64/libsqlitejdbc.so 'Linux[^/]*/aarch64'
     unpack target/java/jffi-*-native.jar jni/aarch64-Linux/libjffi-1.2.so
+    aarch64-linux-gnu-strip --strip-debug "$native"/libamazonCorretto*.so
 }
 
 add_linux_runtime() {
@@ -103,7 +111,6 @@ mkdir -p "$tree"
 tar -C "$dist" --exclude='*.jsa' --exclude='*.classlist' --exclude=archive.release -cf - . | tar -C "$tree" -xf -
 # It is linked with this machine's OpenSSL.
 rm -rf "$tree/lib/softhsm2"
-sqlite=$(ls "$jars"/sqlite-jdbc-*.jar)
 case $platform in
     linux)
         libraries "$machine-linux-gnu.2.28"
@@ -120,12 +127,12 @@ case $platform in
         libraries "$machine-linux-musl"
         replace_libraries "$machine-linux-musl"
         remove_accp
-        unpack "$sqlite" "org/sqlite/native/Linux-Musl/$machine/libsqlitejdbc.so"
+        add_sqlite "Linux-Musl/$machine/libsqlitejdbc.so" "Linux[^/]*/$machine"
         ;;
     windows-x86_64)
         remove_what_needs_linux
         remove_accp
-        unpack "$sqlite" org/sqlite/native/Windows/x86_64/sqlitejdbc.dll
+        add_sqlite Windows/x86_64/sqlitejdbc.dll Windows
         add_windows_programs
         add_library windows x86_64-windows-gnu
         ;;
@@ -133,7 +140,7 @@ case $platform in
         remove_what_needs_linux
         remove_accp
         add_accp "osx-$(echo "${platform#macos-}" | sed s/aarch64/aarch_64/)"
-        unpack "$sqlite" "org/sqlite/native/Mac/${platform#macos-}/libsqlitejdbc.dylib"
+        add_sqlite "Mac/${platform#macos-}/libsqlitejdbc.dylib" Mac
         add_library macos "${platform#macos-}-macos"
         ;;
     *) echo "tree.sh does not know the platform $platform" >&2; exit 2 ;;

@@ -21,7 +21,8 @@ QUICK_SECONDS, SLOW_SECONDS, PACKAGING_SECONDS = 3, 20, 80
 # What the record cannot show: tests that read files, and integration tests. Both columns are regular expressions for paths.
 RULES = {
     r".*\.md$": r".*/(Links|InstallLines)Test\.java",
-    r"[^/]+/src/dist/|scripts/(dist|class-lists|unsign)\.sh": r".*/(Launcher|Pkcs11Seal)IT\.java",
+    r"[^/]+/src/dist/|scripts/(dist|class-lists|unsign|trim-sqlite)\.sh": r".*/(Launcher|Pkcs11Seal|NativeLibraries)IT\.java",
+    r"scripts/sbom\.py|deploy/debian/copyright\.sh": r".*/NativeLibrariesIT\.java",
     r"pkcs11-bridge/src/main/": r".*/(Calls|Daemon|PrivateDaemon)IT\.java",
     r"ferrohsm-(embedded|test)/src/main/|[^/]+/src/main/module/": r".*/Java\w+IT\.java",
     r"pkcs11-native/src/softhsm2/": r".*/DropInIT\.java",

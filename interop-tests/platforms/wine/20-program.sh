@@ -7,7 +7,7 @@
 # shellcheck source=interop-tests/platforms/wine/lib.sh
 . interop-tests/platforms/wine/lib.sh
 installation=$PWD/target/windows/installation
-[ -d "$installation" ] || installation=$DIST
+[ -d "$installation" ] || installation=$(echo "$PWD"/target/cross/trees/*-windows-x86_64)
 javac --release 17 -encoding UTF-8 -cp "$DIST/lib/java/ferrohsm-jca.jar" -d "$WORK/classes" interop-tests/platforms/src/org/ferrohsm/platforms/*.java
 cd "$WORK" || exit
 mkdir busybox node

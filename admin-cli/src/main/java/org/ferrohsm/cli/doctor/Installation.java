@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import java.util.stream.Stream;
 import org.ferrohsm.core.admin.FindingOperations.Finding;
 import org.ferrohsm.platform.Access;
 import org.ferrohsm.platform.Host;
@@ -36,6 +37,7 @@ public final class Installation {
         }
         findings.add(folder(home));
         findings.add(library(Host.library(home)));
+        findings.addAll(nativeCode(home));
         if (!Host.isLinux()) {
             // Only Linux has libargon2 and class-data archives.
             return findings;
@@ -51,17 +53,44 @@ public final class Installation {
         if (home == null) {
             return List.of();
         }
-        Properties built = new Properties();
-        try (Reader text = Files.newBufferedReader(home.resolve("lib/native/libferrohsm-tls.properties"))) {
-            built.load(text);
-            return List.of(Findings.ok(
-                    "library TLS",
-                    "OpenSSL " + built.getProperty("source", built.getProperty("openssl")) + ", built in"));
+        try {
+            return List.of(Findings.ok("library TLS", "OpenSSL " + tlsVersion(home) + ", built in"));
         } catch (IOException e) {
             return List.of(Findings.warning(
                     "library TLS",
                     "not installed, so Java programs can use the nodes but PKCS#11 programs cannot",
                     "install the package libferrohsm-tls"));
+        }
+    }
+
+    /** The TLS library is a package of its own, and is updated without the others. */
+    private static String tlsVersion(Path home) throws IOException {
+        Properties built = new Properties();
+        try (Reader text = Files.newBufferedReader(home.resolve("lib/native/libferrohsm-tls.properties"))) {
+            built.load(text);
+        }
+        return built.getProperty("source", built.getProperty("openssl"));
+    }
+
+    /** The rows of lib/native-libraries.tsv whose library is installed, so that people can check security advisories. */
+    static List<Finding> nativeCode(Path home) {
+        String check = "native code";
+        try (Stream<Path> folder = Files.list(home.resolve("lib/native"))) {
+            List<String> files =
+                    folder.map(file -> file.getFileName().toString()).toList();
+            List<Finding> findings = new ArrayList<>();
+            for (String line : Files.readAllLines(home.resolve("lib/native-libraries.tsv"))) {
+                String[] row = line.split("\t", -1);
+                if (!line.startsWith("#")
+                        && row.length == 8
+                        && files.stream().anyMatch(file -> file.contains(row[0]))) {
+                    String version = row[3].equals("-") ? tlsVersion(home) : row[3];
+                    findings.add(Findings.ok(check, row[2] + " " + version + " (" + row[4] + ") " + row[7]));
+                }
+            }
+            return findings;
+        } catch (IOException e) {
+            return List.of(Findings.warning(check, "cannot be listed: " + e, "reinstall FerroHSM"));
         }
     }
 
