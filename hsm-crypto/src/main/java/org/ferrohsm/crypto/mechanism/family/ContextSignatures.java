@@ -38,6 +38,9 @@ record ContextSignatures(
                 .verifies((key, parameters) -> verifier.apply(key, SignContext.withHash(parameters)))
                 .build());
         for (PreHash hash : PreHash.values()) {
+            if (hashing.applyAsLong(hash) == PreHash.NO_ROW) {
+                continue;
+            }
             rows.add(row.apply(hashing.applyAsLong(hash))
                     .optionalParameters(SignContextParameters.class)
                     .signs((key, parameters) -> new HashedSigner(

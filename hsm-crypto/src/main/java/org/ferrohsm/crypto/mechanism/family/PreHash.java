@@ -16,12 +16,17 @@ enum PreHash {
     SHA256(1, Ckm.CKM_HASH_ML_DSA_SHA256, Ckm.CKM_HASH_SLH_DSA_SHA256),
     SHA384(2, Ckm.CKM_HASH_ML_DSA_SHA384, Ckm.CKM_HASH_SLH_DSA_SHA384),
     SHA512(3, Ckm.CKM_HASH_ML_DSA_SHA512, Ckm.CKM_HASH_SLH_DSA_SHA512),
+    SHA512_224(5, PreHash.NO_ROW, PreHash.NO_ROW),
+    SHA512_256(6, PreHash.NO_ROW, PreHash.NO_ROW),
     SHA3_224(7, Ckm.CKM_HASH_ML_DSA_SHA3_224, Ckm.CKM_HASH_SLH_DSA_SHA3_224),
     SHA3_256(8, Ckm.CKM_HASH_ML_DSA_SHA3_256, Ckm.CKM_HASH_SLH_DSA_SHA3_256),
     SHA3_384(9, Ckm.CKM_HASH_ML_DSA_SHA3_384, Ckm.CKM_HASH_SLH_DSA_SHA3_384),
     SHA3_512(10, Ckm.CKM_HASH_ML_DSA_SHA3_512, Ckm.CKM_HASH_SLH_DSA_SHA3_512),
     SHAKE128(11, Ckm.CKM_HASH_ML_DSA_SHAKE128, Ckm.CKM_HASH_SLH_DSA_SHAKE128),
     SHAKE256(12, Ckm.CKM_HASH_ML_DSA_SHAKE256, Ckm.CKM_HASH_SLH_DSA_SHAKE256);
+
+    /** Stands where the specification has no mechanism that both hashes and signs. */
+    static final long NO_ROW = -1;
 
     /** Bytes of a digest by SHAKE128; by SHAKE256 it has twice as many. */
     private static final int SHAKE128_LENGTH = 32;
@@ -38,13 +43,20 @@ enum PreHash {
         this.slhDsaRow = slhDsaRow;
     }
 
-    /** The hash whose digest mechanism this is, or MECHANISM_PARAM_INVALID. SHAKE has no such mechanism. */
+    /** The hash whose digest mechanism this is, or MECHANISM_PARAM_INVALID. */
     static PreHash ofMechanism(long mechanism) {
         return Stream.of(values())
-                .filter(one -> one != SHAKE128 && one != SHAKE256)
-                .filter(one -> Hash.valueOf(one.name()).mechanism() == mechanism)
+                .filter(one -> one.digestMechanism() == mechanism)
                 .findFirst()
                 .orElseThrow(() -> Fault.MECHANISM_PARAM_INVALID.because("unsupported hash for pre-hash signatures"));
+    }
+
+    private long digestMechanism() {
+        return switch (this) {
+            case SHAKE128 -> Ckm.CKM_FERROHSM_SHAKE128;
+            case SHAKE256 -> Ckm.CKM_FERROHSM_SHAKE256;
+            default -> Hash.valueOf(name()).mechanism();
+        };
     }
 
     /** CKM_HASH_ML_DSA_... */

@@ -88,6 +88,8 @@ final class MechanismsDocument {
             parameter `CK_KMAC_PARAMS {CK_OBJECT_HANDLE hKey; CK_ULONG ulMacLength; CK_VOID_PTR pCustomizationString;
             CK_ULONG ulCustomizationStringLen;}`. Its `hKey` is ignored, because `C_SignInit` already has the key.
 
+            CKM_HASH_ML_DSA and CKM_HASH_SLH_DSA take these two SHAKE digests as their hash, and all digests of SHA-2 and SHA-3.
+
             ## Left out
 
             Raw RSA does not wrap keys: anyone who can try ciphertexts could read a wrapped key, or change it. Of the composite KEMs
