@@ -26,6 +26,7 @@ import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.Provider;
+import java.security.PublicKey;
 import java.security.Security;
 import java.security.Signature;
 import java.security.interfaces.ECKey;
@@ -42,6 +43,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.RSAKeyGenParameterSpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
+import java.util.HexFormat;
 import javax.crypto.Cipher;
 import javax.crypto.KeyAgreement;
 import javax.crypto.KeyGenerator;
@@ -50,6 +52,7 @@ import javax.crypto.SecretKey;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import org.ferrohsm.core.attribute.Der;
 import org.ferrohsm.jca.spec.FerroKeySpec;
 import org.ferrohsm.jca.spec.KeyUsage;
 import org.junit.jupiter.api.BeforeEach;
@@ -287,5 +290,40 @@ class KeysTest {
     private static KeyPair software(String algorithm) throws Exception {
         return KeyPairGenerator.getInstance(algorithm, algorithm.equals("RSA") ? "SunRsaSign" : "SunEC")
                 .generateKeyPair();
+    }
+
+    @Test
+    void a_private_key_that_does_not_match_the_public_key_in_its_encoding_is_refused() throws Exception {
+        KeyPairGenerator pairs = KeyPairGenerator.getInstance("Ed25519", "SunEC");
+        KeyPair pair = pairs.generateKeyPair();
+        KeyFactory factory = KeyFactory.getInstance("Ed25519", provider);
+        factory.generatePrivate(version2(pair.getPrivate(), pair.getPublic()));
+        PKCS8EncodedKeySpec mixed =
+                version2(pair.getPrivate(), pairs.generateKeyPair().getPublic());
+        String refusal = assertThrows(InvalidKeySpecException.class, () -> factory.generatePrivate(mixed))
+                .toString();
+        assertTrue(refusal.contains("does not match the public key"), refusal);
+
+        // The private value is 2, and the point is that of 1.
+        PrivateKey software = KeyFactory.getInstance("EC", "SunEC")
+                .generatePrivate(new PKCS8EncodedKeySpec(HexFormat.of()
+                        .parseHex("3067020100301306072a8648ce3d020106082a8648ce3d030107044d304b0201010420"
+                                + "00".repeat(31) + "02"
+                                + "a124032200036b17d1f2e12c4247f8bce6e563a440f277037d812deb33a0f4a13945d898c296")));
+        refusal = assertThrows(
+                        InvalidKeyException.class,
+                        () -> KeyFactory.getInstance("EC", provider).translateKey(software))
+                .toString();
+        assertTrue(refusal.contains("does not match the public key"), refusal);
+    }
+
+    private static PKCS8EncodedKeySpec version2(PrivateKey key, PublicKey publicKey) {
+        byte[] version1 = key.getEncoded();
+        byte[] info = publicKey.getEncoded();
+        return new PKCS8EncodedKeySpec(Der.element(
+                Der.SEQUENCE,
+                new byte[] {Der.INTEGER, 1, 1},
+                Arrays.copyOfRange(version1, 5, version1.length),
+                Der.element(0x81, Arrays.copyOfRange(info, info.length - 33, info.length))));
     }
 }

@@ -4,6 +4,7 @@ package org.ferrohsm.cli.imports;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -90,6 +91,7 @@ abstract class ImportVerb extends Verb {
 
     final ExitCode copy(Hsm hsm, List<SourceObject> source, Destination destination) {
         List<ObjectImport> objects = tryOut(source, destination);
+        refuseWrongHalves(objects);
         Optional<NamedImports> named = destination.existing.map(
                 target -> new NamedImports(hsm.admin().named(), target, objects, keepsLabels()));
         List<ObjectImport> plain = objects.stream()
@@ -141,6 +143,29 @@ abstract class ImportVerb extends Verb {
             }
         }
         return limited;
+    }
+
+    /**
+     * Refuses a public key that has the label and id of a private key, if neither has its other half. The private key may be
+     * damaged, or the public key left over from an earlier one, so {@code --partial} still imports the private key.
+     */
+    private static void refuseWrongHalves(List<ObjectImport> objects) {
+        Map<List<AttributeValue>, List<ObjectImport>> alone = objects.stream()
+                .filter(object ->
+                        object.isReady() && (object.isA(Cko.CKO_PRIVATE_KEY) || object.isA(Cko.CKO_PUBLIC_KEY)))
+                .collect(Collectors.groupingBy(object -> object.get(Cka.CKA_PUBLIC_KEY_INFO)))
+                .values()
+                .stream()
+                .filter(halves -> halves.size() == 1)
+                .map(halves -> halves.get(0))
+                .filter(half -> half.get(Cka.CKA_ID).length() > 0)
+                .collect(Collectors.groupingBy(half -> List.of(half.get(Cka.CKA_LABEL), half.get(Cka.CKA_ID))));
+        alone.values().stream()
+                .filter(named -> named.stream().anyMatch(ObjectImport::holdsSecret))
+                .flatMap(List::stream)
+                .filter(ObjectImport::isPart)
+                .forEach(half ->
+                        half.refuse("the private key with this label and id does not match it, and may be damaged"));
     }
 
     private static void noteSharedLabels(List<ObjectImport> objects) {

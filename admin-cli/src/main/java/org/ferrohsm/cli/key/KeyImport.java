@@ -224,7 +224,12 @@ public final class KeyImport extends Verb {
                             .stream())
                     .forEach(invocation::remark);
             remarkOnLimits(hsm, token, session, outcome, halves);
-            report(outcome, session, token, copies(related, outcome), rest);
+            boolean isDoubtful = !inFile.isEmpty()
+                    && new CertificateChains(inFile).of(halves.publicKeyInfo()).isEmpty();
+            String advice = isDoubtful
+                    ? "Keep the file: none of its certificates is for this key, so the key may be damaged."
+                    : adviceOnFile();
+            report(outcome, session, token, copies(related, outcome), rest, advice);
         }
     }
 
@@ -291,7 +296,8 @@ public final class KeyImport extends Verb {
                 : "The file still contains the key: delete it and all its copies unless something else needs them.";
     }
 
-    private void report(Outcome outcome, Session session, Token token, List<String> copies, List<String> rest) {
+    private void report(
+            Outcome outcome, Session session, Token token, List<String> copies, List<String> rest, String advice) {
         Plan done = outcome.plan();
         StoredKey key = StoredKey.read(session, outcome.version().orElseThrow().handle());
         int certificates = done.effects().stream()
@@ -311,7 +317,7 @@ public final class KeyImport extends Verb {
         lines.add(uses(key));
         lines.add(
                 rest.isEmpty()
-                        ? adviceOnFile()
+                        ? advice
                         : "The file still contains the key, and what was not imported: " + String.join("; ", rest)
                                 + ". `ferrohsm import` takes whole files.");
         Map<String, Object> fields = new LinkedHashMap<>(key.fields());

@@ -46,7 +46,7 @@ final class EcEncodings {
         }
     }
 
-    /** Of PKCS#8, as a copy for the caller to close. The token computes the point itself. */
+    /** Of PKCS#8, as a copy for the caller to close. It keeps the point, which the token compares with its own. */
     static SecretBytes privateKey(byte[] pkcs8, String file) {
         try {
             PrivateKeyInfo key = PrivateKeyInfo.getInstance(pkcs8);
@@ -57,9 +57,12 @@ final class EcEncodings {
             ASN1ObjectIdentifier name = curve(algorithm);
             ECPrivateKey given = ECPrivateKey.getInstance(key.parsePrivateKey());
             int bits = ECNamedCurveTable.getByOID(name).getN().bitLength();
-            return SecretBytes.adopt(
-                    new PrivateKeyInfo(named(name), new ECPrivateKey(bits, given.getKey(), given.getPublicKey(), null))
-                            .getEncoded());
+            return SecretBytes.adopt(new PrivateKeyInfo(
+                            named(name),
+                            new ECPrivateKey(bits, given.getKey(), given.getPublicKey(), null),
+                            null,
+                            key.hasPublicKey() ? key.getPublicKeyData().getOctets() : null)
+                    .getEncoded());
         } catch (CliException e) {
             throw e;
         } catch (IOException | RuntimeException e) {

@@ -17,10 +17,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the entry's own name, empty if it has none; for {@link Kind#OTHER}, what it is
  * @param content PKCS#8, a secret key's value, a certificate or a SubjectPublicKeyInfo; empty if there is a {@code problem}
+ * @param certificates those that a key store gives as this private key's own
  * @param problem why it cannot be read
  */
 record FileEntry(
-        Kind kind, String name, byte[] content, @Nullable RuntimeException problem) {
+        Kind kind,
+        String name,
+        byte[] content,
+        List<byte[]> certificates,
+        @Nullable RuntimeException problem) {
     enum Kind {
         PRIVATE_KEY,
         AES_KEY,
@@ -34,7 +39,11 @@ record FileEntry(
     }
 
     static FileEntry of(Kind kind, String name, byte[] content) {
-        return new FileEntry(kind, name, content, null);
+        return new FileEntry(kind, name, content, List.of(), null);
+    }
+
+    FileEntry with(List<byte[]> own) {
+        return new FileEntry(kind, name, content, own, problem);
     }
 
     static FileEntry other(String what) {
@@ -42,7 +51,7 @@ record FileEntry(
     }
 
     static FileEntry unreadable(Kind kind, String name, String why) {
-        return new FileEntry(kind, name, new byte[0], new CliException(ExitCode.INVALID, why));
+        return new FileEntry(kind, name, new byte[0], List.of(), new CliException(ExitCode.INVALID, why));
     }
 
     /** The entries that {@code reader} gives, or one with its problem. A missing or wrong passphrase ends the command instead. */
@@ -56,7 +65,7 @@ record FileEntry(
             if (ends) {
                 throw e;
             }
-            return List.of(new FileEntry(kind, name, new byte[0], e));
+            return List.of(new FileEntry(kind, name, new byte[0], List.of(), e));
         }
     }
 

@@ -121,7 +121,7 @@ public final class FileObjects {
     private void addPair(String file, String label, FileEntry entry) {
         try (SecretBytes pkcs8 = EcEncodings.privateKey(entry.content(), file)) {
             Set<KeyUsage> fitting = fitting(KeyFile.familyOf(pkcs8));
-            KeyImport.Halves halves = KeyFile.halves(mechanisms, pkcs8, fitting, protection);
+            KeyImport.Halves halves = KeyFile.halves(mechanisms, pkcs8, entry.certificates(), fitting, protection);
             AttributeValue id = id(halves.publicKeyInfo());
             String first = keyLabels.putIfAbsent(id, label);
             if (first != null) {

@@ -17,18 +17,21 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.ASN1Integer;
 import org.bouncycastle.asn1.ASN1Sequence;
+import org.bouncycastle.asn1.x509.Certificate;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.pki.FileEntry.Kind;
 import org.ferrohsm.core.admin.KeyType;
 import org.ferrohsm.core.admin.KeyUsage;
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.service.KeyImport;
 import org.ferrohsm.core.text.PemBlock;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.mechanism.MechanismTable;
 import org.ferrohsm.crypto.mechanism.family.Families;
+import org.ferrohsm.crypto.mechanism.family.OwnPublicKey;
 import org.ferrohsm.crypto.mechanism.family.PrivateKeyFile;
 import org.jspecify.annotations.Nullable;
 
@@ -36,10 +39,12 @@ import org.jspecify.annotations.Nullable;
  * One private key as people have it in a file: PKCS#8, PKCS#1, SEC 1 or OpenSSH in PEM or DER, or in a key store.
  *
  * @param certificates all that the file has, in DER
+ * @param own those of them that a key store gives as this key's
  * @param hasOtherKeys whether some of them may belong to other private keys
  * @param others a few words for each other thing in the file
  */
-public record KeyFile(SecretBytes pkcs8, List<byte[]> certificates, boolean hasOtherKeys, List<String> others)
+public record KeyFile(
+        SecretBytes pkcs8, List<byte[]> certificates, List<byte[]> own, boolean hasOtherKeys, List<String> others)
         implements AutoCloseable {
     private static final ASN1Integer PKCS12_VERSION = new ASN1Integer(3);
 
@@ -83,7 +88,11 @@ public record KeyFile(SecretBytes pkcs8, List<byte[]> certificates, boolean hasO
                     .filter(index -> index != chosen)
                     .forEach(index -> others.add("the private key " + names.get(index)));
             return new KeyFile(
-                    EcEncodings.privateKey(keys.get(chosen).content(), name), certificates, keys.size() > 1, others);
+                    EcEncodings.privateKey(keys.get(chosen).content(), name),
+                    certificates,
+                    keys.get(chosen).certificates(),
+                    keys.size() > 1,
+                    others);
         } finally {
             entries.forEach(FileEntry::wipe);
         }
@@ -162,15 +171,34 @@ public record KeyFile(SecretBytes pkcs8, List<byte[]> certificates, boolean hasO
 
     /** The templates that create the key pair. Those given have the attributes that files do not record. */
     public KeyImport.Halves halves(Set<KeyUsage> uses, Template secret) {
-        return halves(Families.table(new Engines()), pkcs8, uses, secret);
+        return halves(Families.table(new Engines()), pkcs8, own, uses, secret);
     }
 
-    /** Refuses a use that the key's type cannot have. Without {@code uses}, the type decides. */
-    static KeyImport.Halves halves(MechanismTable mechanisms, SecretBytes pkcs8, Set<KeyUsage> uses, Template secret) {
+    /**
+     * Refuses a use that the key's type cannot have, and a key whose {@code own} certificates are for another. Without
+     * {@code uses}, the type decides.
+     */
+    static KeyImport.Halves halves(
+            MechanismTable mechanisms, SecretBytes pkcs8, List<byte[]> own, Set<KeyUsage> uses, Template secret) {
         Template.Builder privateKey = secret.toBuilder();
         Template.Builder publicKey = Template.builder();
         KeyUsage.permitPair(familyOf(pkcs8).usesFor(uses), privateKey, publicKey);
-        return KeyImport.halves(mechanisms, pkcs8, publicKey.build(), privateKey.build());
+        KeyImport.Halves halves = KeyImport.halves(mechanisms, pkcs8, publicKey.build(), privateKey.build());
+        if (!own.isEmpty() && own.stream().allMatch(each -> isForAnother(each, halves.publicKeyInfo()))) {
+            throw Fault.DATA_INVALID.because("the private key does not match the certificate that comes with it");
+        }
+        return halves;
+    }
+
+    private static boolean isForAnother(byte[] certificate, byte[] publicKeyInfo) {
+        try {
+            return !OwnPublicKey.matches(
+                    publicKeyInfo,
+                    Der.encode(Certificate.getInstance(certificate).getSubjectPublicKeyInfo()));
+        } catch (RuntimeException unreadable) {
+            // Such a certificate is refused by itself.
+            return false;
+        }
     }
 
     static KeyType familyOf(SecretBytes pkcs8) {

@@ -131,10 +131,11 @@ final class KeyStoreFile {
                     Kind.CERTIFICATE, alias, store.getCertificate(alias).getEncoded()));
         }
         Certificate[] chain = Objects.requireNonNullElse(store.getCertificateChain(alias), new Certificate[0]);
+        List<byte[]> own = chain.length > 0 ? List.of(chain[0].getEncoded()) : List.of();
         List<FileEntry> entries = new ArrayList<>(FileEntry.attempt(
                 chain.length > 0 ? Kind.PRIVATE_KEY : Kind.SECRET,
                 alias,
-                () -> List.of(key(store, alias, file, passphrase))));
+                () -> List.of(key(store, alias, file, passphrase).with(own))));
         for (Certificate certificate : chain) {
             entries.add(FileEntry.of(Kind.CERTIFICATE, "", certificate.getEncoded()));
         }

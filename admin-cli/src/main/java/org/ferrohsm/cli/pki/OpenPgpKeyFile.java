@@ -233,8 +233,8 @@ public final class OpenPgpKeyFile implements AutoCloseable {
         if (obstacle(key).isPresent()) {
             throw new CliException(ExitCode.INVALID, "cannot import " + leftOut(key));
         }
-        try (KeyFile file =
-                new KeyFile(decrypt(Objects.requireNonNull(secrets.get(key))), List.of(), false, List.of())) {
+        try (KeyFile file = new KeyFile(
+                decrypt(Objects.requireNonNull(secrets.get(key))), List.of(), List.of(), false, List.of())) {
             KeyImport.Halves halves = file.halves(Set.of(KeyUsage.SIGN), attributes);
             if (!key.is(halves.publicKeyInfo())) {
                 throw damaged();

@@ -4,10 +4,13 @@ package org.ferrohsm.cli.pki;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.bouncycastle.asn1.ASN1BMPString;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
@@ -47,6 +50,9 @@ final class Pkcs12File {
     private final String file;
     private final Pkcs12Protection protection;
 
+    /** The localKeyId of each entry that has one. A key shares it with its certificate. */
+    private final IdentityHashMap<FileEntry, ASN1Encodable> keyIds = new IdentityHashMap<>();
+
     private Pkcs12File(String file, Pkcs12Protection protection) {
         this.file = file;
         this.protection = protection;
@@ -70,7 +76,7 @@ final class Pkcs12File {
                         file
                                 + " is damaged, or its MAC has a passphrase of its own: the passphrase decrypts it, but the MAC does not match");
             }
-            return entries;
+            return reader.withOwnCertificates(entries);
         } catch (CliException | HsmException e) {
             throw e;
         } catch (RuntimeException e) {
@@ -93,8 +99,34 @@ final class Pkcs12File {
 
     private List<FileEntry> bags(ASN1Sequence bags) {
         List<FileEntry> entries = new ArrayList<>();
-        bags.forEach(bag -> entries.addAll(bag(SafeBag.getInstance(bag))));
+        for (ASN1Encodable each : bags) {
+            SafeBag bag = SafeBag.getInstance(each);
+            for (FileEntry entry : bag(bag)) {
+                attribute(bag, PKCSObjectIdentifiers.pkcs_9_at_localKeyId).ifPresent(id -> keyIds.put(entry, id));
+                entries.add(entry);
+            }
+        }
         return entries;
+    }
+
+    /** Some programs give several keys one id. That says nothing about whose a certificate is. */
+    private List<FileEntry> withOwnCertificates(List<FileEntry> entries) {
+        Map<ASN1Encodable, List<FileEntry>> byId = keyIds.keySet().stream().collect(Collectors.groupingBy(keyIds::get));
+        return entries.stream()
+                .map(entry -> {
+                    if (entry.kind() != Kind.PRIVATE_KEY) {
+                        return entry;
+                    }
+                    List<FileEntry> others = byId.getOrDefault(keyIds.get(entry), List.of()).stream()
+                            .filter(other -> !other.equals(entry))
+                            .toList();
+                    return others.stream().allMatch(other -> other.kind() == Kind.CERTIFICATE)
+                            ? entry.with(others.stream()
+                                    .map(other -> other.content().clone())
+                                    .toList())
+                            : entry;
+                })
+                .toList();
     }
 
     private List<FileEntry> bag(SafeBag bag) {

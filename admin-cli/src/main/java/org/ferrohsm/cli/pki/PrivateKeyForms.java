@@ -3,6 +3,7 @@
 package org.ferrohsm.cli.pki;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Supplier;
 import org.bouncycastle.asn1.ASN1Encodable;
@@ -17,7 +18,9 @@ import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.crypto.util.OpenSSHPrivateKeyUtil;
+import org.bouncycastle.crypto.util.OpenSSHPublicKeyUtil;
 import org.bouncycastle.crypto.util.PrivateKeyInfoFactory;
+import org.bouncycastle.crypto.util.SubjectPublicKeyInfoFactory;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.fault.Fault;
@@ -26,6 +29,9 @@ import org.ferrohsm.core.text.PemBlock;
 
 /** Turns a private key in PKCS#8, PKCS#1, SEC 1 or OpenSSH's format into plain PKCS#8, which the caller wipes. */
 final class PrivateKeyForms {
+    /** The offset of the public key in an OpenSSH file without a passphrase. Its length precedes it. */
+    private static final int OPENSSH_PUBLIC_AT = 43;
+
     private PrivateKeyForms() {}
 
     static byte[] ofBlock(PemBlock block, String name, Supplier<SecretBytes> passphrase) {
@@ -40,7 +46,7 @@ final class PrivateKeyForms {
                 Arrays.fill(plain, (byte) 0);
             }
         }
-        return block.type().equals("OPENSSH PRIVATE KEY")
+        return block.type().equals("OPENSSH PRIVATE KEY") && !PemBlock.isDer(block.content())
                 ? ofOpenSsh(block.content(), name)
                 : ofDer(block.content(), name, passphrase);
     }
@@ -74,9 +80,18 @@ final class PrivateKeyForms {
         }
     }
 
+    /** Bouncy Castle passes over the file's public key, so that is added for the token to compare. */
     private static byte[] ofOpenSsh(byte[] content, String name) {
         try {
-            return PrivateKeyInfoFactory.createPrivateKeyInfo(OpenSSHPrivateKeyUtil.parsePrivateKeyBlob(content))
+            PrivateKeyInfo key =
+                    PrivateKeyInfoFactory.createPrivateKeyInfo(OpenSSHPrivateKeyUtil.parsePrivateKeyBlob(content));
+            int length = ByteBuffer.wrap(content).getInt(OPENSSH_PUBLIC_AT - Integer.BYTES);
+            byte[] publicKey = SubjectPublicKeyInfoFactory.createSubjectPublicKeyInfo(
+                            OpenSSHPublicKeyUtil.parsePublicKey(
+                                    Arrays.copyOfRange(content, OPENSSH_PUBLIC_AT, OPENSSH_PUBLIC_AT + length)))
+                    .getPublicKeyData()
+                    .getOctets();
+            return new PrivateKeyInfo(key.getPrivateKeyAlgorithm(), key.parsePrivateKey(), null, publicKey)
                     .getEncoded();
         } catch (IOException | IllegalStateException e) {
             throw new CliException(

@@ -59,14 +59,20 @@ final class Certificates {
         certificates.replace(key, own, given);
     }
 
-    /** For a key that is imported: a file may have only its issuers. */
+    /** For a key that is imported: a file may have only its issuers, but not the certificate of another key in place of its own. */
     static void importWith(Draft draft, Step step, List<byte[]> encoded) {
         List<X509Certificate> given = parse(encoded);
         if (ownAmong(given, step.object()).isPresent()) {
             certify(draft, step.object(), encoded);
-        } else {
-            new Certificates(draft).share(given, step.parts);
+            return;
         }
+        for (X509Certificate each : given) {
+            if (each.getBasicConstraints() < 0
+                    && !each.getSubjectX500Principal().equals(each.getIssuerX500Principal())) {
+                throw Fault.DATA_INVALID.because("the private key does not match the certificate that comes with it");
+            }
+        }
+        new Certificates(draft).share(given, step.parts);
     }
 
     /** Whether the key has no certificate, or an older one than the chain has for it. */

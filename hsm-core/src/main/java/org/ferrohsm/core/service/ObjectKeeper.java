@@ -34,6 +34,7 @@ import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.mechanism.MechanismTable;
 import org.ferrohsm.crypto.mechanism.NewKey;
+import org.ferrohsm.crypto.mechanism.family.OwnPublicKey;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.crypto.object.ObjectDraft;
@@ -63,6 +64,7 @@ public final class ObjectKeeper {
 
     /** The finished key; {@code generatedBy} is -1 for a key that was not generated here. */
     HsmObject key(ObjectDraft draft, NewKey parts, long generatedBy, boolean sensitiveEver, boolean neverOut) {
+        requireOwnPublicKey(draft, parts);
         AttributeSet.Builder attributes = draft.attributes().toBuilder().putAll(parts.attributes());
         attributes.put(Cka.CKA_LOCAL, generatedBy != -1).put(Cka.CKA_KEY_GEN_MECHANISM, generatedBy);
         if (draft.attributes().contains(Cka.CKA_SENSITIVE)) {
@@ -75,6 +77,14 @@ public final class ObjectKeeper {
                             neverOut && !draft.attributes().flag(Cka.CKA_EXTRACTABLE));
         }
         return build(new NewKey(attributes.build(), parts.secrets()));
+    }
+
+    /** Refuses a private key whose template has the CKA_PUBLIC_KEY_INFO of another (PKCS#11 3.2, "Private key objects"). */
+    static void requireOwnPublicKey(ObjectDraft draft, NewKey parts) {
+        byte[] given = draft.attributes().bytes(Cka.CKA_PUBLIC_KEY_INFO);
+        if (given.length > 0 && draft.attributes().number(Cka.CKA_CLASS, -1) == Cko.CKO_PRIVATE_KEY) {
+            OwnPublicKey.require(parts, given, Fault.ATTRIBUTE_VALUE_INVALID);
+        }
     }
 
     /** A new object of these parts, which it takes over. */

@@ -94,6 +94,7 @@ public final class ObjectService {
         NewKey parts = isKey
                 ? mechanisms.codec(schema.type()).complete(schema.objectClass(), draft.attributes(), draft.secrets())
                 : new NewKey(draft.attributes(), draft.secrets());
+        ObjectKeeper.requireOwnPublicKey(draft, parts);
         return keeper.build(parts);
     }
 

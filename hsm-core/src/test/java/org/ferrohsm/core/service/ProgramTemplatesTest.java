@@ -5,11 +5,17 @@ package org.ferrohsm.core.service;
 import static org.ferrohsm.core.fault.FaultAssertions.assertFault;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.call.KeyPairHandles;
@@ -23,6 +29,7 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Ckp;
 import org.ferrohsm.core.ck.Ckz;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.mechanism.parameter.EcdhParameters;
 import org.ferrohsm.core.mechanism.parameter.Pbkd2Parameters;
@@ -99,6 +106,50 @@ class ProgramTemplatesTest extends AttackTest {
         Template template = key(uses(Cka.CKA_SENSITIVE, Cka.CKA_SIGN), Cko.CKO_PRIVATE_KEY, Ckk.CKK_EC);
         assertEquals(
                 64, sign(Ckm.CKM_ECDSA_SHA256, fixture.hsm.keys().unwrap(session, CBC, by, form, template)).length);
+    }
+
+    @Test
+    void a_private_key_must_match_the_public_key_in_its_template() throws GeneralSecurityException {
+        KeyPairGenerator pairs = KeyPairGenerator.getInstance("Ed25519");
+        KeyPair pair = pairs.generateKeyPair();
+        long by = aes(32, uses(ALL));
+        byte[] pkcs8 = pair.getPrivate().getEncoded();
+        byte[] wrapped = encrypt(by, pkcs8);
+        Function<byte[], Template.Builder> with =
+                info -> uses(Cka.CKA_SENSITIVE, Cka.CKA_SIGN).put(Cka.CKA_PUBLIC_KEY_INFO, info);
+        List<ToLongFunction<byte[]>> ways = List.of(
+                info -> fixture.hsm
+                        .keys()
+                        .unwrap(
+                                session,
+                                CBC,
+                                by,
+                                wrapped,
+                                key(with.apply(info), Cko.CKO_PRIVATE_KEY, Ckk.CKK_EC_EDWARDS)),
+                info -> fixture.hsm
+                        .objects()
+                        .create(
+                                session,
+                                key(
+                                        with.apply(info)
+                                                .put(
+                                                        Cka.CKA_EC_PARAMS,
+                                                        HexFormat.of().parseHex("06032b6570"))
+                                                .put(
+                                                        Cka.CKA_VALUE,
+                                                        Arrays.copyOfRange(pkcs8, pkcs8.length - 32, pkcs8.length)),
+                                        Cko.CKO_PRIVATE_KEY,
+                                        Ckk.CKK_EC_EDWARDS)));
+        for (ToLongFunction<byte[]> way : ways) {
+            assertEquals(
+                    64, sign(Ckm.CKM_EDDSA, way.applyAsLong(pair.getPublic().getEncoded())).length);
+            for (byte[] other : List.of(pairs.generateKeyPair().getPublic().getEncoded(), new byte[] {1})) {
+                assertEquals(
+                        Fault.ATTRIBUTE_VALUE_INVALID,
+                        assertThrows(HsmException.class, () -> way.applyAsLong(other))
+                                .fault());
+            }
+        }
     }
 
     /** CMS and JOSE: the key that two parties agree on unwraps the one of the message. */

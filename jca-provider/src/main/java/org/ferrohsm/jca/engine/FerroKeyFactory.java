@@ -9,6 +9,7 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.KeySpec;
+import java.security.spec.PKCS8EncodedKeySpec;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.jca.key.KeyMaker;
 import org.ferrohsm.jca.key.OpaqueKey;
@@ -16,6 +17,7 @@ import org.ferrohsm.jca.key.Platform;
 import org.ferrohsm.jca.spec.FerroKeySpec;
 import org.ferrohsm.jca.token.Faults;
 import org.ferrohsm.jca.token.TokenSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Imports private keys: as session keys, or as a {@link FerroKeySpec} with the key inside says. Public keys are the
@@ -49,7 +51,9 @@ public final class FerroKeyFactory extends KeyFactorySpi {
                         .orElseThrow(() -> new InvalidKeySpecException("the FerroKeySpec contains no key to import"))
                 : given;
         try {
-            return imported(Platform.keyFactory(algorithm).generatePrivate(spec), keeping);
+            PrivateKey software = Platform.keyFactory(algorithm).generatePrivate(spec);
+            // The JDK's key may have dropped the public key that was in the encoding.
+            return imported(software, spec instanceof PKCS8EncodedKeySpec pkcs8 ? pkcs8.getEncoded() : null, keeping);
         } catch (InvalidKeyException e) {
             throw new InvalidKeySpecException(e.getMessage(), e);
         }
@@ -70,13 +74,14 @@ public final class FerroKeyFactory extends KeyFactorySpi {
             return key;
         }
         return key instanceof PrivateKey software
-                ? imported(software, KeyMaker.sessionKey())
+                ? imported(software, software.getEncoded(), KeyMaker.sessionKey())
                 : Platform.keyFactory(algorithm).translateKey(key);
     }
 
-    private PrivateKey imported(PrivateKey software, FerroKeySpec keeping) throws InvalidKeyException {
+    private PrivateKey imported(PrivateKey software, byte @Nullable [] encoded, FerroKeySpec keeping)
+            throws InvalidKeyException {
         try {
-            return new KeyMaker(source.token(), keeping).importPrivate(software);
+            return new KeyMaker(source.token(), keeping).importPrivate(software, encoded);
         } catch (HsmException e) {
             throw Faults.as(InvalidKeyException.class, InvalidKeyException::new, e);
         }

@@ -23,6 +23,7 @@ import org.ferrohsm.jca.spec.KeyUsage;
 import org.ferrohsm.jca.token.Faults;
 import org.ferrohsm.jca.token.Token;
 import org.ferrohsm.jca.token.TokenProfile;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Generates and imports keys. They are private and sensitive; the rest is as a {@link FerroKeySpec} says. Failures are
@@ -75,10 +76,10 @@ public final class KeyMaker {
         });
     }
 
-    /** Imports a private key, and its public key beside it if it is to stay. */
-    public OpaquePrivateKey importPrivate(PrivateKey key) throws InvalidKeyException {
+    /** Imports a private key, and its public key beside it if it is to stay. {@code encoded} is its PKCS#8, if it has one, and is wiped. */
+    public OpaquePrivateKey importPrivate(PrivateKey key, byte @Nullable [] encoded) throws InvalidKeyException {
         KeyKind kind = KeyKind.of(key);
-        Template.Builder parts = PrivateKeys.template(key);
+        Template.Builder parts = PrivateKeys.template(key, encoded);
         return Faults.keyed(() -> token.call(session -> {
             byte[] id = id(session);
             Template template = protectedTemplate(parts, kind, id, Usages.OF_PRIVATE_KEYS);
@@ -105,7 +106,7 @@ public final class KeyMaker {
     /** Imports a private or a secret key that shows itself. */
     public OpaqueKey importKey(Key key) throws InvalidKeyException {
         if (key instanceof PrivateKey privateKey) {
-            return importPrivate(privateKey);
+            return importPrivate(privateKey, key.getEncoded());
         }
         byte[] value = key instanceof SecretKey ? key.getEncoded() : null;
         if (value == null) {

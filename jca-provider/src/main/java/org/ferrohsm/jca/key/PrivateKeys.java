@@ -12,21 +12,27 @@ import java.security.interfaces.XECPrivateKey;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import org.ferrohsm.core.attribute.EmbeddedPublicKeys;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.fault.HsmException;
+import org.jspecify.annotations.Nullable;
 
 /** Software private keys as templates, for import. */
 final class PrivateKeys {
     private PrivateKeys() {}
 
-    /** The attributes that say which key it is. */
-    static Template.Builder template(PrivateKey key) throws InvalidKeyException {
+    /** The attributes that say which key it is. {@code encoded} is its PKCS#8, if it has one, and is wiped. */
+    static Template.Builder template(PrivateKey key, byte @Nullable [] encoded) throws InvalidKeyException {
+        List<byte[]> publicKeys = publicKeysIn(encoded);
         KeyKind kind = KeyKind.of(key);
         PrivateKey translated = translate(kind, key);
         Template.Builder template =
                 Template.builder().put(Cka.CKA_CLASS, Cko.CKO_PRIVATE_KEY).put(Cka.CKA_KEY_TYPE, kind.keyType());
+        publicKeys.forEach(info -> template.put(Cka.CKA_PUBLIC_KEY_INFO, info));
         if (kind.hasParameterSets()) {
             putPqc(template, translated.getEncoded());
         } else if (translated instanceof RSAPrivateKey rsa) {
@@ -52,6 +58,20 @@ final class PrivateKeys {
             throw new InvalidKeyException("unsupported type of key: " + translated.getClass());
         }
         return template;
+    }
+
+    /** For the token to compare with the private key. The JDK does not, and it reads more encodings than the token. */
+    private static List<byte[]> publicKeysIn(byte @Nullable [] encoded) {
+        if (encoded == null) {
+            return List.of();
+        }
+        try {
+            return EmbeddedPublicKeys.of(encoded);
+        } catch (HsmException notDer) {
+            return List.of();
+        } finally {
+            Arrays.fill(encoded, (byte) 0);
+        }
     }
 
     private static Optional<byte[]> octets(PrivateKey key) {

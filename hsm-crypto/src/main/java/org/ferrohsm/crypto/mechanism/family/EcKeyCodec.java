@@ -21,6 +21,9 @@ import org.ferrohsm.crypto.object.HsmObject;
 
 /** Keys of CKK_EC: CKA_EC_PARAMS with CKA_EC_POINT or CKA_VALUE (PKCS#11 3.2 section 6.3). */
 final class EcKeyCodec implements KeyCodec {
+    /** The tag of the optional curve in an ECPrivateKey (RFC 5915). */
+    private static final int PARAMETERS = 0xa0;
+
     @Override
     public Set<Long> keyTypes() {
         return Set.of(Ckk.CKK_EC);
@@ -105,13 +108,17 @@ final class EcKeyCodec implements KeyCodec {
 
     @Override
     public NewKey parse(long objectClass, SecretBytes serialised) {
-        return Pkcs8.read(serialised, (algorithm, key) -> {
+        return Pkcs8.readKey(serialised, (algorithm, key) -> {
             Curve curve = Curves.ofAlgorithm(algorithm);
             Der.Reader<HsmException> fields =
                     Der.reader(Der.content(Der.SEQUENCE, key, Fault.WRAPPED_KEY_INVALID), Fault.WRAPPED_KEY_INVALID);
             fields.next(Der.INTEGER);
             byte[] scalar = fields.next(Der.OCTET_STRING);
             try {
+                byte[] named = fields.tag() == PARAMETERS ? fields.next(PARAMETERS) : new byte[0];
+                if (named.length > 0 && named[0] == Der.OBJECT_IDENTIFIER && !curve.isNamedBy(named)) {
+                    throw Fault.WRAPPED_KEY_INVALID.because("the private key names two different curves");
+                }
                 return privateKey(curve, curve.oid(), BigIntegers.of(scalar), Fault.WRAPPED_KEY_INVALID);
             } finally {
                 Arrays.fill(scalar, (byte) 0);

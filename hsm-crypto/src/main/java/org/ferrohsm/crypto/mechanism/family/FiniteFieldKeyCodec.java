@@ -155,7 +155,7 @@ abstract class FiniteFieldKeyCodec<G extends FiniteFieldGroup> implements KeyCod
 
     @Override
     public NewKey parse(long objectClass, SecretBytes serialised) {
-        return Pkcs8.read(serialised, (identifier, key) -> {
+        return Pkcs8.readKey(serialised, (identifier, key) -> {
             G group = checked(parse(identifier));
             byte[] value = Der.content(Der.INTEGER, key, Fault.WRAPPED_KEY_INVALID);
             try {

@@ -65,36 +65,19 @@ final class MlDsaKeys {
                 set.privateLength,
                 MlDsaEngine.SEED_LENGTH,
                 seed -> engines.mlDsa().generate(set, seed),
-                expanded -> publicOf(checker.get(), expanded),
+                expanded -> publicOf(set, checker.get(), expanded),
                 value -> new MLDSAPublicKeyParameters(checker.get(), value));
     }
 
-    private static byte[] publicOf(MLDSAParameters parameters, byte[] expanded) {
-        checkRange(parameters, expanded);
+    private static byte[] publicOf(Parameters set, MLDSAParameters parameters, byte[] expanded) {
         MLDSAPrivateKeyParameters key = new MLDSAPrivateKeyParameters(parameters, expanded);
         byte[] value = key.getPublicKey();
         key.destroy();
         if (!Arrays.equals(hashOf(value), hashIn(expanded))) {
             throw new IllegalArgumentException("the public key hash in the private key does not match");
         }
+        MlDsaEquation.check(set, expanded, value);
         return value;
-    }
-
-    /** The bits that encode a coefficient of s1 or s2 can hold values outside [-eta, eta] (FIPS 204 algorithm 25). */
-    private static void checkRange(MLDSAParameters parameters, byte[] expanded) {
-        boolean is65 = parameters.equals(MLDSAParameters.ml_dsa_65);
-        int eta = is65 ? 4 : 2;
-        int bits = is65 ? 4 : 3;
-        int polynomials = is65 ? 6 + 5 : parameters.equals(MLDSAParameters.ml_dsa_44) ? 4 + 4 : 8 + 7;
-        int room = 0;
-        for (int bit = 0; bit < polynomials * 256 * bits; bit += bits) {
-            int at = HASH_AT + HASH_LENGTH + bit / 8;
-            int window = (expanded[at] & 0xff) | (expanded[at + 1] & 0xff) << 8;
-            room |= 2 * eta - ((window >> (bit % 8)) & ((1 << bits) - 1));
-        }
-        if (room < 0) {
-            throw new IllegalArgumentException("a coefficient of the private key is out of range");
-        }
     }
 
     private static byte[] hashIn(byte[] expanded) {

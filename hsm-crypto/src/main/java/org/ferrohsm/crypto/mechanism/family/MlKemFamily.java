@@ -60,13 +60,21 @@ final class MlKemFamily implements MechanismFamily {
                 set.privateLength,
                 MlKemEngine.SEED_LENGTH,
                 seed -> engines.mlKem().generate(set, seed),
-                expanded -> publicOf(new MLKEMPrivateKeyParameters(checker.get(), expanded)),
+                expanded -> publicOf(set, checker.get(), expanded),
                 value -> new MLKEMPublicKeyParameters(checker.get(), value));
     }
 
-    private static byte[] publicOf(MLKEMPrivateKeyParameters key) {
+    /** Bouncy Castle checks the hash of the public key. Only a decapsulation shows that the secret vector belongs to that key. */
+    private byte[] publicOf(Parameters set, MLKEMParameters checker, byte[] expanded) {
+        MLKEMPrivateKeyParameters key = new MLKEMPrivateKeyParameters(checker, expanded);
         byte[] value = key.getPublicKey();
         key.destroy();
+        Encapsulated sent = engines.mlKem().encapsulate(set, value, new byte[MlKemEngine.RANDOM_LENGTH]);
+        try (SecretBytes received = SecretBytes.adopt(engines.mlKem().decapsulate(set, expanded, sent.ciphertext()))) {
+            if (!received.matches(SecretBytes.adopt(sent.secret()))) {
+                throw new IllegalArgumentException("the private key does not decapsulate for its public key");
+            }
+        }
         return value;
     }
 

@@ -117,7 +117,7 @@ abstract class OctetKeyCodec<C extends OctetCurve> implements KeyCodec {
 
     @Override
     public final NewKey parse(long objectClass, SecretBytes serialised) {
-        return Pkcs8.read(serialised, (algorithm, key) -> {
+        return Pkcs8.readKey(serialised, (algorithm, key) -> {
             C curve = OctetCurve.ofAlgorithm(curves, algorithm)
                     .orElseThrow(() -> Fault.WRAPPED_KEY_INVALID.because("the key is for a different algorithm"));
             byte[] bytes = Der.content(Der.OCTET_STRING, key, Fault.WRAPPED_KEY_INVALID);

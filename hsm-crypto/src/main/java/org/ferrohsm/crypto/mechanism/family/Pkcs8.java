@@ -3,11 +3,14 @@
 package org.ferrohsm.crypto.mechanism.family;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.BiFunction;
 import org.ferrohsm.core.attribute.Der;
+import org.ferrohsm.core.attribute.EmbeddedPublicKeys;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.mechanism.NewKey;
 
 /** PrivateKeyInfo (RFC 5208, RFC 5958): the form in which private keys are wrapped. */
 final class Pkcs8 {
@@ -22,6 +25,14 @@ final class Pkcs8 {
         Arrays.fill(key, (byte) 0);
         Arrays.fill(wrapped, (byte) 0);
         return SecretBytes.adopt(info);
+    }
+
+    /** Like {@link #read}, and refuses a key that does not match a public key in the structure. */
+    static NewKey readKey(SecretBytes serialised, BiFunction<byte[], byte[], NewKey> reader) {
+        List<byte[]> embedded = serialised.use(EmbeddedPublicKeys::of);
+        NewKey key = read(serialised, reader);
+        embedded.forEach(given -> OwnPublicKey.require(key, given, Fault.WRAPPED_KEY_INVALID));
+        return key;
     }
 
     /**

@@ -144,8 +144,12 @@ final class PqcKeyCodec implements KeyCodec {
         if (expanded == null || expanded.length() == 0) {
             throw missing.because("CKA_VALUE or CKA_SEED is required");
         }
+        if (expanded.length() != set.privateLength()) {
+            throw otherwise.because("invalid private key length: " + expanded.length() + " bytes");
+        }
         byte[] publicValue = expanded.use(set::publicKeyOf)
-                .orElseThrow(() -> otherwise.because("the private key is not valid for this parameter set"));
+                .orElseThrow(() ->
+                        otherwise.because("the private key is damaged: its secret and public parts do not match"));
         return privateKey(set, publicValue, expanded.copy(), null);
     }
 
@@ -196,7 +200,7 @@ final class PqcKeyCodec implements KeyCodec {
 
     @Override
     public NewKey parse(long objectClass, SecretBytes serialised) {
-        return Pkcs8.read(serialised, (algorithm, key) -> {
+        return Pkcs8.readKey(serialised, (algorithm, key) -> {
             PqcParameterSet set = sets.stream()
                     .filter(one -> Arrays.equals(one.algorithm(), algorithm))
                     .findFirst()

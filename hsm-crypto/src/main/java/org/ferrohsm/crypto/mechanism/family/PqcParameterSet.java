@@ -42,10 +42,10 @@ record PqcParameterSet(
         return Der.element(Der.SEQUENCE, algorithm(), Der.bitString(value));
     }
 
-    /** The public key of an expanded private key, empty if its parts do not belong together. */
+    /** The public key of an expanded private key of the right length, empty if its parts do not belong together. */
     Optional<byte[]> publicKeyOf(byte[] expanded) {
         try {
-            return expanded.length == privateLength ? Optional.of(publicOf.apply(expanded)) : Optional.empty();
+            return Optional.of(publicOf.apply(expanded));
         } catch (IllegalArgumentException inconsistent) {
             return Optional.empty();
         }

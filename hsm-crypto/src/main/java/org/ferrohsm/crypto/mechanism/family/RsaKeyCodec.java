@@ -9,8 +9,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.Der;
 import org.ferrohsm.core.attribute.SecretAttributes;
@@ -110,22 +112,40 @@ final class RsaKeyCodec implements KeyCodec {
         List<Optional<BigInteger>> given = new ArrayList<>();
         SECRET_PARTS.forEach(type -> given.add(number(secrets, type)));
         Optional<BigInteger> d = given.get(0);
-        if (given.get(1).isEmpty() || given.get(2).isEmpty()) {
-            return RsaNumbers.ofExponents(
-                    modulus,
-                    exponent,
-                    d.orElseThrow(() -> Fault.TEMPLATE_INCOMPLETE.because("CKA_PRIVATE_EXPONENT is required")));
+        Fault invalid = Fault.ATTRIBUTE_VALUE_INVALID;
+        if (given.get(1).isPresent() && given.get(2).isPresent()) {
+            return matching(
+                    RsaNumbers.ofPrimes(
+                            modulus, exponent, given.get(1).get(), given.get(2).get(), d, invalid),
+                    given,
+                    invalid);
         }
-        RsaNumbers numbers = RsaNumbers.ofPrimes(
-                modulus, exponent, given.get(1).get(), given.get(2).get(), d, Fault.ATTRIBUTE_VALUE_INVALID);
-        for (int i = 0; i < given.size(); i++) {
-            BigInteger expected = numbers.secrets().get(i);
-            if (!given.get(i).orElse(expected).equals(expected)) {
-                throw Fault.ATTRIBUTE_VALUE_INVALID.because(
-                        Cka.name(SECRET_PARTS.get(i)) + " does not match the rest of the key");
-            }
-        }
+        RsaNumbers found = RsaNumbers.ofExponents(
+                modulus,
+                exponent,
+                d.orElseThrow(() -> Fault.TEMPLATE_INCOMPLETE.because("CKA_PRIVATE_EXPONENT is required")));
+        // The other parts may be for the primes in either order.
+        return mismatch(found, given).isEmpty()
+                ? found
+                : matching(
+                        RsaNumbers.ofPrimes(modulus, exponent, found.prime2(), found.prime1(), d, invalid),
+                        given,
+                        invalid);
+    }
+
+    /** {@code otherwise} unless {@code numbers} has the secret parts that were given. */
+    private static RsaNumbers matching(RsaNumbers numbers, List<Optional<BigInteger>> given, Fault otherwise) {
+        mismatch(numbers, given).ifPresent(part -> {
+            throw otherwise.because(Cka.name(SECRET_PARTS.get(part)) + " does not match the rest of the key");
+        });
         return numbers;
+    }
+
+    private static OptionalInt mismatch(RsaNumbers numbers, List<Optional<BigInteger>> given) {
+        List<BigInteger> expected = numbers.secrets();
+        return IntStream.range(0, given.size())
+                .filter(part -> !given.get(part).map(expected.get(part)::equals).orElse(true))
+                .findFirst();
     }
 
     @Override
@@ -156,7 +176,7 @@ final class RsaKeyCodec implements KeyCodec {
 
     @Override
     public NewKey parse(long objectClass, SecretBytes serialised) {
-        return Pkcs8.read(serialised, (algorithm, key) -> {
+        return Pkcs8.readKey(serialised, (algorithm, key) -> {
             if (!Arrays.equals(algorithm, ALGORITHM)) {
                 throw Fault.WRAPPED_KEY_INVALID.because("this is not an RSA key");
             }
@@ -165,17 +185,18 @@ final class RsaKeyCodec implements KeyCodec {
             fields.next(Der.INTEGER);
             BigInteger modulus = BigIntegers.of(fields.next(Der.INTEGER));
             BigInteger exponent = BigIntegers.of(fields.next(Der.INTEGER));
-            BigInteger d = BigIntegers.of(fields.next(Der.INTEGER));
-            BigInteger p = BigIntegers.of(fields.next(Der.INTEGER));
-            BigInteger q = BigIntegers.of(fields.next(Der.INTEGER));
+            List<Optional<BigInteger>> given = SECRET_PARTS.stream()
+                    .map(part -> Optional.of(BigIntegers.of(fields.next(Der.INTEGER))))
+                    .toList();
             checkModulus(modulus, Fault.WRAPPED_KEY_INVALID, Fault.WRAPPED_KEY_INVALID);
-            return privateKey(RsaNumbers.ofPrimes(
+            RsaNumbers numbers = RsaNumbers.ofPrimes(
                     modulus,
                     checkExponent(exponent, Fault.WRAPPED_KEY_INVALID),
-                    p,
-                    q,
-                    Optional.of(d),
-                    Fault.WRAPPED_KEY_INVALID));
+                    given.get(1).orElseThrow(),
+                    given.get(2).orElseThrow(),
+                    given.get(0),
+                    Fault.WRAPPED_KEY_INVALID);
+            return privateKey(matching(numbers, given, Fault.WRAPPED_KEY_INVALID));
         });
     }
 
@@ -204,6 +225,8 @@ final class RsaKeyCodec implements KeyCodec {
     }
 
     private static Optional<BigInteger> number(SecretAttributes secrets, long type) {
-        return Optional.ofNullable(secrets.get(type)).map(BigIntegers::of);
+        return Optional.ofNullable(secrets.get(type))
+                .filter(value -> value.length() > 0)
+                .map(BigIntegers::of);
     }
 }

@@ -37,6 +37,10 @@ record RsaNumbers(
         }
         BigInteger p1 = p.subtract(ONE);
         BigInteger q1 = q.subtract(ONE);
+        // Fermat's test. With a composite factor, all other checks can pass although the key does not work.
+        if (!TWO.modPow(p1, p).equals(ONE) || !TWO.modPow(q1, q).equals(ONE)) {
+            throw otherwise.because("a factor of the modulus is not a prime");
+        }
         try {
             BigInteger d = given.orElseGet(() -> e.modInverse(p1.multiply(q1).divide(p1.gcd(q1))));
             BigInteger product = e.multiply(d).subtract(ONE);

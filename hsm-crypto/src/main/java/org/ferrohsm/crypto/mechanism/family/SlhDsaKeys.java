@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Ckp;
+import org.ferrohsm.crypto.engine.EncodedPair;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.engine.SlhDsaEngine.Parameters;
 import org.ferrohsm.crypto.object.HsmObject;
@@ -43,10 +44,7 @@ final class SlhDsaKeys {
         return codec;
     }
 
-    /**
-     * A private key ends with its public key, which may be any bytes. The root of an imported key is not made again: that costs as
-     * much as generating one.
-     */
+    /** A public key may be any bytes. */
     private PqcParameterSet set(Row row) {
         int n = row.set.n;
         return new PqcParameterSet(
@@ -57,8 +55,20 @@ final class SlhDsaKeys {
                 4 * n,
                 0,
                 seed -> engines.slhDsa().generate(row.set, seed),
-                value -> Arrays.copyOfRange(value, 2 * n, 4 * n),
+                value -> publicOf(row.set, value),
                 value -> {});
+    }
+
+    /** A private key is its seeds and their root. Only generating it again shows that they belong together. */
+    private byte[] publicOf(Parameters set, byte[] value) {
+        byte[] seeds = Arrays.copyOf(value, 3 * set.n);
+        EncodedPair made = engines.slhDsa().generate(set, seeds);
+        Arrays.fill(seeds, (byte) 0);
+        Arrays.fill(made.privateKey(), (byte) 0);
+        if (!Arrays.equals(made.publicKey(), Arrays.copyOfRange(value, 2 * set.n, value.length))) {
+            throw new IllegalArgumentException("the root does not follow from the seeds");
+        }
+        return made.publicKey();
     }
 
     /** The engine's parameters of a set. */

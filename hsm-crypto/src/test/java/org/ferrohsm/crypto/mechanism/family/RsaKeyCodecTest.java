@@ -164,6 +164,38 @@ class RsaKeyCodecTest {
         assertFault(Fault.ATTRIBUTE_VALUE_INVALID, Cko.CKO_PRIVATE_KEY, parts);
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {Cka.CKA_PRIME_1, Cka.CKA_EXPONENT_1, Cka.CKA_EXPONENT_2, Cka.CKA_COEFFICIENT})
+    void a_part_that_comes_without_both_primes_is_compared_too(long type) {
+        Map<Long, byte[]> parts = without(Cka.CKA_PRIME_1, Cka.CKA_PRIME_2);
+        parts.put(type, BigIntegers.bytes(part(type)));
+        assertWholeKey(bringIn(Cko.CKO_PRIVATE_KEY, parts));
+        parts.put(type, BigIntegers.bytes(part(type).add(BigInteger.TWO)));
+        assertFault(Fault.ATTRIBUTE_VALUE_INVALID, Cko.CKO_PRIVATE_KEY, parts);
+    }
+
+    @Test
+    void a_single_prime_may_be_either_factor() {
+        for (long factor : new long[] {Cka.CKA_PRIME_1, Cka.CKA_PRIME_2}) {
+            Map<Long, byte[]> parts =
+                    without(Cka.CKA_PRIME_2, Cka.CKA_EXPONENT_1, Cka.CKA_EXPONENT_2, Cka.CKA_COEFFICIENT);
+            parts.put(Cka.CKA_PRIME_1, BigIntegers.bytes(part(factor)));
+            assertEquals(
+                    part(factor),
+                    BigIntegers.of(bringIn(Cko.CKO_PRIVATE_KEY, parts).secret(Cka.CKA_PRIME_1)));
+        }
+    }
+
+    @Test
+    void a_factor_that_is_not_a_prime_is_refused() {
+        Map<Long, byte[]> parts =
+                without(Cka.CKA_PRIVATE_EXPONENT, Cka.CKA_EXPONENT_1, Cka.CKA_EXPONENT_2, Cka.CKA_COEFFICIENT);
+        for (long type : new long[] {Cka.CKA_MODULUS, Cka.CKA_PRIME_1}) {
+            parts.put(type, BigIntegers.bytes(part(type).multiply(BigInteger.valueOf(3))));
+        }
+        assertFault(Fault.ATTRIBUTE_VALUE_INVALID, Cko.CKO_PRIVATE_KEY, parts);
+    }
+
     @Test
     void missing_parts_are_template_incomplete() {
         assertFault(Fault.TEMPLATE_INCOMPLETE, Cko.CKO_PUBLIC_KEY, without(Cka.CKA_MODULUS));
