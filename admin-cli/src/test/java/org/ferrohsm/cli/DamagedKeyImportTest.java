@@ -8,14 +8,25 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
+import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
+import java.security.Provider;
 import java.security.cert.Certificate;
+import java.time.Instant;
 import java.util.Arrays;
+import java.util.Date;
 import java.util.List;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.jce.provider.BouncyCastleProvider;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.ferrohsm.cli.Operator.Outcome;
 import org.ferrohsm.cli.pki.X509Text;
 import org.junit.jupiter.api.BeforeAll;
@@ -110,6 +121,24 @@ class DamagedKeyImportTest extends CliTest {
     void an_intact_file_is_imported(String file) {
         Outcome outcome = run("key import @" + file);
         assertTrue(outcome.code() == 0 && outcome.out().contains("delete it"), outcome.toString());
+    }
+
+    /** Java 17 adds parameters to the algorithm when it reads the key of such a certificate. */
+    @Test
+    void an_ml_dsa_key_is_recognised_in_its_certificate()
+            throws IOException, GeneralSecurityException, OperatorCreationException {
+        Provider provider = new BouncyCastleProvider();
+        KeyPair pair = KeyPairGenerator.getInstance("ML-DSA-44", provider).generateKeyPair();
+        X500Name name = new X500Name("CN=web");
+        Date date = Date.from(Instant.EPOCH);
+        byte[] certificate = new JcaX509v3CertificateBuilder(name, BigInteger.ONE, date, date, name, pair.getPublic())
+                .build(new JcaContentSignerBuilder("ML-DSA-44")
+                        .setProvider(provider)
+                        .build(pair.getPrivate()))
+                .getEncoded();
+        Files.write(source.resolve("ml-dsa.der"), pair.getPrivate().getEncoded());
+        Files.write(source.resolve("ml-dsa.der"), certificate, StandardOpenOption.APPEND);
+        an_intact_file_is_imported("ml-dsa.der");
     }
 
     @Test

@@ -224,9 +224,7 @@ public final class KeyImport extends Verb {
                             .stream())
                     .forEach(invocation::remark);
             remarkOnLimits(hsm, token, session, outcome, halves);
-            boolean isDoubtful = !inFile.isEmpty()
-                    && new CertificateChains(inFile).of(halves.publicKeyInfo()).isEmpty();
-            String advice = isDoubtful
+            String advice = KeyFile.areForOthers(inFile, halves.publicKeyInfo())
                     ? "Keep the file: none of its certificates is for this key, so the key may be damaged."
                     : adviceOnFile();
             report(outcome, session, token, copies(related, outcome), rest, advice);

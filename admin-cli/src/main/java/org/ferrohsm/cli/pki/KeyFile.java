@@ -184,10 +184,15 @@ public record KeyFile(
         Template.Builder publicKey = Template.builder();
         KeyUsage.permitPair(familyOf(pkcs8).usesFor(uses), privateKey, publicKey);
         KeyImport.Halves halves = KeyImport.halves(mechanisms, pkcs8, publicKey.build(), privateKey.build());
-        if (!own.isEmpty() && own.stream().allMatch(each -> isForAnother(each, halves.publicKeyInfo()))) {
+        if (areForOthers(own, halves.publicKeyInfo())) {
             throw Fault.DATA_INVALID.because("the private key does not match the certificate that comes with it");
         }
         return halves;
+    }
+
+    /** Whether there are certificates, and none is for this key. */
+    public static boolean areForOthers(List<byte[]> certificates, byte[] publicKeyInfo) {
+        return !certificates.isEmpty() && certificates.stream().allMatch(each -> isForAnother(each, publicKeyInfo));
     }
 
     private static boolean isForAnother(byte[] certificate, byte[] publicKeyInfo) {
