@@ -36,7 +36,11 @@ class LongSimulationTest {
         System.out.println("The first seed is " + seed + ".");
         Search search = new Search(System.out);
         BooleanSupplier hasTime = Variables.countdown();
+        boolean onlyPostgres = Variables.text("STORE").equals(Optional.of("postgres"));
         do {
+            while (onlyPostgres && !new Setup(new Dice(seed, Map.of())).isPostgres) {
+                seed++;
+            }
             search.run(Moves.draw(seed++, favourite));
         } while (hasTime.getAsBoolean());
         search.printSummary();
