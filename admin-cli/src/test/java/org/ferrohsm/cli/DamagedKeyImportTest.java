@@ -146,6 +146,14 @@ class DamagedKeyImportTest extends CliTest {
         Outcome outcome = run("key import @issuer.pem");
         assertTrue(outcome.code() == 0 && outcome.out().contains("Keep the file"), outcome.toString());
         assertFalse(outcome.out().contains("delete"), outcome.out());
+        assertTrue(run("key import @issuer.pem --json").err().contains("may be damaged"));
+    }
+
+    @Test
+    void files_with_a_key_and_a_certificate_that_do_not_match_must_be_kept() {
+        Outcome outcome = run("import pem @issuer.pem");
+        assertTrue(outcome.code() == 0 && outcome.err().contains("may be damaged"), outcome.toString());
+        assertFalse(outcome.err().contains("delete"), outcome.err());
     }
 
     @Test

@@ -3,6 +3,7 @@
 package org.ferrohsm.platform;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -15,9 +16,11 @@ public final class Links {
      * even when it is asked about the link itself.
      */
     public static Path target(Path link) throws IOException {
-        Path target = Files.readSymbolicLink(link);
+        Path target = link.resolveSibling(Files.readSymbolicLink(link));
         String text = target.toString();
-        return link.resolveSibling(
-                text.endsWith("/") || text.contains("//") ? link.getFileSystem().getPath(text) : target);
+        // A URI keeps the bytes of a name that is not text in this locale.
+        return text.endsWith("/") || text.contains("//")
+                ? Path.of(URI.create("file://" + target.toUri().getRawPath().replaceAll("/+", "/")))
+                : target;
     }
 }

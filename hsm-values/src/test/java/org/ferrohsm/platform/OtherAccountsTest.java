@@ -84,16 +84,17 @@ class OtherAccountsTest {
         Files.createSymbolicLink(theirs.resolve("last"), Path.of("../inner"));
         Files.createSymbolicLink(folder.resolve("second"), Path.of("theirs/last"));
         Accounts.give(theirs, "uid:4242");
-        for (String target : List.of("second/", "second//.", "second/.")) {
-            // Java would remove the slash.
-            Path first = folder.resolve("first");
-            assertEquals(
-                    0,
-                    new ProcessBuilder("ln", "-sfn", target, first.toString())
-                            .start()
-                            .waitFor());
-            assertEquals(theirs + " belongs to uid:4242", way(first.resolve("file")), target);
+        // Java would remove the slashes, and cannot write a name that is not UTF-8.
+        link("second", "\\344");
+        for (String target : List.of("second/", "second//", "second//.", "second/.", "\\344/")) {
+            link(target, "first");
+            assertEquals(theirs + " belongs to uid:4242", way(folder.resolve("first/file")), target);
         }
+    }
+
+    private void link(String target, String name) throws Exception {
+        ProcessBuilder ln = new ProcessBuilder("sh", "-c", "ln -sfn $(printf $0) $(printf $1)", target, name);
+        assertEquals(0, ln.directory(folder.toFile()).start().waitFor());
     }
 
     @Test

@@ -30,6 +30,11 @@ public class TokenOption {
 
     /** The token that is meant. */
     public final Token in(Hsm hsm) {
+        return choose(hsm, token);
+    }
+
+    /** The token that is meant by this value of {@code --token}, or without one. */
+    public static Token choose(Hsm hsm, @Nullable String token) {
         List<Token> tokens = hsm.tokens();
         if (tokens.isEmpty()) {
             // Tokens that cannot be used are left out of the list. Asking for one fails with the reason.

@@ -15,10 +15,10 @@ import org.ferrohsm.cli.command.LimitNotes;
 import org.ferrohsm.cli.command.PinOption;
 import org.ferrohsm.cli.command.Plural;
 import org.ferrohsm.cli.command.ProgressBar;
+import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.UnknownNames;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.input.Token;
-import org.ferrohsm.cli.input.TokenChoice;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.source.SourceObject;
 import org.ferrohsm.client.Session;
@@ -83,7 +83,7 @@ abstract class ImportVerb extends Verb {
     final ExitCode intoExisting(List<SourceObject> source) {
         try (Hsm hsm = invocation.open();
                 SecretBytes userPin = userPin()) {
-            Token target = TokenChoice.of(token, hsm.tokens());
+            Token target = TokenOption.choose(hsm, token);
             Session session = hsm.login(target, Cku.CKU_USER, userPin);
             return copy(hsm, source, Destination.of(hsm, target, session));
         }
@@ -168,6 +168,21 @@ abstract class ImportVerb extends Verb {
                         half.refuse("the private key with this label and id does not match it, and may be damaged"));
     }
 
+    /** A damaged private key has another public key, so that neither it nor its certificate finds the other. */
+    private static boolean mayHaveDamagedKey(List<ObjectImport> objects) {
+        Set<AttributeValue> keys = publicKeys(objects, Cko.CKO_PRIVATE_KEY);
+        Set<AttributeValue> certified = publicKeys(objects, Cko.CKO_CERTIFICATE);
+        return !certified.containsAll(keys)
+                && !(keys.containsAll(certified) && keys.containsAll(publicKeys(objects, Cko.CKO_PUBLIC_KEY)));
+    }
+
+    private static Set<AttributeValue> publicKeys(List<ObjectImport> objects, long objectClass) {
+        return objects.stream()
+                .filter(object -> object.isA(objectClass))
+                .flatMap(object -> object.publicKey().stream())
+                .collect(Collectors.toSet());
+    }
+
     private static void noteSharedLabels(List<ObjectImport> objects) {
         objects.stream()
                 .filter(object -> object.holdsSecret() && !object.label().isEmpty())
@@ -232,6 +247,9 @@ abstract class ImportVerb extends Verb {
             invocation.remark("This was a dry run: nothing was imported.");
         } else if (refused) {
             invocation.remark("Keep the source: it has objects that were not imported.");
+        } else if (mayHaveDamagedKey(objects)) {
+            invocation.remark("Keep the source until you have tried every key. It has a certificate or a public key"
+                    + " without its private key, and a private key without a certificate, which may be damaged.");
         } else if (invocation.settings().dropIn().isPresent()) {
             invocation.remark("Keep the source: the drop-in's store is only for tests.");
         } else {

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.bouncycastle.asn1.x509.Certificate;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.ferrohsm.cli.command.StoredKey;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.source.SourceObject;
@@ -93,6 +95,19 @@ final class ObjectImport {
         return Optional.ofNullable(tried.get(type))
                 .or(() -> Optional.ofNullable(object.template().get(type)))
                 .orElse(AttributeValue.empty());
+    }
+
+    /** The bits of the public key that a key or a certificate has; empty if they cannot be read. */
+    Optional<AttributeValue> publicKey() {
+        try {
+            SubjectPublicKeyInfo info = isA(Cko.CKO_CERTIFICATE)
+                    ? Certificate.getInstance(get(Cka.CKA_VALUE).asBytes()).getSubjectPublicKeyInfo()
+                    : SubjectPublicKeyInfo.getInstance(
+                            get(Cka.CKA_PUBLIC_KEY_INFO).asBytes());
+            return Optional.of(AttributeValue.of(info.getPublicKeyData().getBytes()));
+        } catch (RuntimeException unreadable) {
+            return Optional.empty();
+        }
     }
 
     String label() {

@@ -224,9 +224,12 @@ public final class KeyImport extends Verb {
                             .stream())
                     .forEach(invocation::remark);
             remarkOnLimits(hsm, token, session, outcome, halves);
-            String advice = KeyFile.areForOthers(inFile, halves.publicKeyInfo())
-                    ? "Keep the file: none of its certificates is for this key, so the key may be damaged."
-                    : adviceOnFile();
+            boolean mayBeDamaged = KeyFile.areForOthers(inFile, halves.publicKeyInfo());
+            if (mayBeDamaged) {
+                invocation.remark(
+                        "Warning: none of the file's certificates is for this key, so the key may be damaged.");
+            }
+            String advice = mayBeDamaged ? "Keep the file until you have tried the key." : adviceOnFile();
             report(outcome, session, token, copies(related, outcome), rest, advice);
         }
     }

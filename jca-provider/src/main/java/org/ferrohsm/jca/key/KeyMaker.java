@@ -76,7 +76,7 @@ public final class KeyMaker {
         });
     }
 
-    /** Imports a private key, and its public key beside it if it is to stay. {@code encoded} is its PKCS#8, if it has one, and is wiped. */
+    /** Imports a private key, and its public key beside it if it is to stay. {@code encoded} is its PKCS#8, if it has one. */
     public OpaquePrivateKey importPrivate(PrivateKey key, byte @Nullable [] encoded) throws InvalidKeyException {
         KeyKind kind = KeyKind.of(key);
         Template.Builder parts = PrivateKeys.template(key, encoded);

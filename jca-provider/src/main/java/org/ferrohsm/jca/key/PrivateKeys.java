@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class PrivateKeys {
     private PrivateKeys() {}
 
-    /** The attributes that say which key it is. {@code encoded} is its PKCS#8, if it has one, and is wiped. */
+    /** The attributes that say which key it is. {@code encoded} is its PKCS#8, if it has one. */
     static Template.Builder template(PrivateKey key, byte @Nullable [] encoded) throws InvalidKeyException {
         List<byte[]> publicKeys = publicKeysIn(encoded);
         KeyKind kind = KeyKind.of(key);
@@ -69,8 +69,6 @@ final class PrivateKeys {
             return EmbeddedPublicKeys.of(encoded);
         } catch (HsmException notDer) {
             return List.of();
-        } finally {
-            Arrays.fill(encoded, (byte) 0);
         }
     }
 
