@@ -21,7 +21,11 @@ POLICY = {
     "version": 1,
     "default": "allow",
     "administration": {"approvals": [{"group": "admins", "count": 2}]},
-    "rules": [{"name": "keep", "keys": {"labels": ["ec*", "aes*"]}, "operations": ["destroy", "export"], "effect": "deny"}],
+    "rules": [
+        {"name": "keep", "keys": {"labels": ["ec*", "aes*"]}, "operations": ["destroy", "export"], "effect": "deny"},
+        # A rule for a tag makes the token check each new key's name.
+        {"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign"], "approvals": [{"group": "admins", "count": 2}]},
+    ],
 }
 ADMINS = "ann", "bob"
 numbers = count()

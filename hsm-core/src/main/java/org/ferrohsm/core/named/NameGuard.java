@@ -98,11 +98,11 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
         return new Reservations(new Holders.Finder(tx, keys, objectRows, Planned.NOTHING), records, policy);
     }
 
-    /** The answer to a question about protected names; empty if the token has none. */
+    /** The answer to a question about protected names, which may be asked twice. Empty if the token has none. */
     <T> Optional<T> ask(TokenAccess access, Function<Reservations, Optional<T>> question) {
         return policy(access.token()).filter(PolicyDocument::protectsNames).flatMap(policy -> {
             TokenKeys keys = access.keys();
-            return access.store().read(tx -> question.apply(reservations(tx, keys, policy)));
+            return access.store().lookup(tx -> question.apply(reservations(tx, keys, policy)));
         });
     }
 

@@ -8,6 +8,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,7 +66,14 @@ final class Reservations {
             return Optional.empty();
         }
         Holders holders = versions(name);
-        Optional<AttributeSet> record = record(By.NAME, name.getBytes(StandardCharsets.UTF_8));
+        byte[] subject = name.getBytes(StandardCharsets.UTF_8);
+        UUID token = finder.keys().token();
+        finder.tx()
+                .prefetch(() -> Stream.concat(
+                                Stream.of(records.key(token, By.NAME, subject)),
+                                lostRows(name).map(row -> records.key(token, By.LOST_ROW, row)))
+                        .toList());
+        Optional<AttributeSet> record = record(By.NAME, subject);
         long highest = record.map(each -> each.number(VersionId.HIGHEST, 0)).orElse(0L);
         Optional<AttributeSet> newest = Stream.concat(
                         record.stream(), holders.named(name).map(HsmObject::attributes))

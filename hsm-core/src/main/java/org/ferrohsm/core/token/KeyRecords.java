@@ -22,6 +22,7 @@ import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.Hkdf;
 import org.ferrohsm.crypto.primitive.HmacSha256;
 import org.ferrohsm.store.api.IndexColumn;
+import org.ferrohsm.store.api.RowKey;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.entry.EntryKind;
@@ -62,6 +63,11 @@ public final class KeyRecords {
      */
     public Optional<AttributeSet> get(StoreReader tx, UUID token, By by, byte[] subject) {
         return entry(token, by, subject).get(tx, sealer);
+    }
+
+    /** A record's name for {@link StoreReader#prefetch}. */
+    public RowKey key(UUID token, By by, byte[] subject) {
+        return entry(token, by, subject).key();
     }
 
     public void put(StoreWriter tx, UUID token, By by, byte[] subject, AttributeSet record) {

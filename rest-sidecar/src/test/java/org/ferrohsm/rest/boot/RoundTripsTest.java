@@ -3,6 +3,7 @@
 package org.ferrohsm.rest.boot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,7 +27,7 @@ import org.ferrohsm.core.admin.ChangeOperations.Outcome;
 import org.ferrohsm.core.admin.ChangeOperations.Status;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.ck.Cku;
-import org.ferrohsm.core.fixture.GovernedToken;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Voter;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.service.GovernanceService;
@@ -47,7 +49,9 @@ class RoundTripsTest {
     private static final String POLICY = """
             {"ferrohsm-policy": 2, "version": 1, "default": "allow",
              "administration": {"approvals": [{"group": "officers", "count": 1}]},
-             "rules": [{"name": "keep", "keys": {"labels": ["signer"]}, "operations": ["destroy", "export"], "effect": "deny"}]}
+             "rules": [{"name": "keep", "keys": {"labels": ["signer"]}, "operations": ["destroy", "export"], "effect": "deny"},
+                       {"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign"],
+                        "approvals": [{"group": "officers", "count": 1}]}]}
             """;
 
     private final AtomicInteger keys = new AtomicInteger();
@@ -83,7 +87,8 @@ class RoundTripsTest {
         token = officer.access().token();
         governance.enroll(officer, olga.approver());
         byte[] policy = POLICY.getBytes(StandardCharsets.UTF_8);
-        approve(GovernedToken.refused(() -> governance.apply(officer, policy)));
+        approve(Objects.requireNonNull(assertThrows(HsmException.class, () -> governance.apply(officer, policy))
+                .request()));
         governance.apply(officer, policy);
     }
 
@@ -113,7 +118,7 @@ class RoundTripsTest {
     void common_calls_need_few_round_trips() {
         assertEquals(1, network.roundTrips(this::sign));
         assertAtMost(5, network.roundTrips(this::create, this::sign));
-        assertAtMost(25, network.roundTrips(this::create));
+        assertAtMost(28, network.roundTrips(this::create));
     }
 
     private static void assertAtMost(int budget, int trips) {

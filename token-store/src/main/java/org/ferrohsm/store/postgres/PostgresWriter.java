@@ -192,10 +192,13 @@ final class PostgresWriter extends PostgresReader implements StoreWriter {
     public void insertObjects(List<ObjectRow> rows) {
         rows.forEach(row -> Rows.check(row, 1));
         makeRoom();
-        boolean canWait = rows.size() == 1 && isKnownToFit(rows.get(0));
-        rows.forEach(row -> changing(row.token(), row.id()));
+        boolean canWait = !rows.isEmpty();
+        for (ObjectRow row : rows) {
+            canWait &= isKnownToFit(row);
+            changing(row.token(), row.id());
+        }
         if (canWait) {
-            buffer.insert(rows.get(0));
+            rows.forEach(buffer::insert);
             changedData = true;
         } else if (change(INSERT_FITTING_OBJECTS, columns(rows).toArray()) != rows.size()) {
             throw conflict("A new object already exists, or there is no token "

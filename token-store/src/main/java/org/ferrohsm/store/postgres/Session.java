@@ -29,7 +29,7 @@ final class Session implements AutoCloseable {
     private final String host;
     private final long server;
 
-    /** Only {@link #keepAlive} and {@link #rollbackIfDue} ever compete for it. */
+    /** Only {@link #keepAlive} ever competes for it. */
     private final ReentrantLock inUse = new ReentrantLock();
 
     private volatile boolean isRollbackDue;
@@ -133,17 +133,15 @@ final class Session implements AutoCloseable {
         isRollbackDue = true;
     }
 
-    /** Does that now, unless a statement has. Any thread may call it. */
+    boolean isRollbackDue() {
+        return isRollbackDue;
+    }
+
+    /** Does that now, unless a statement has. */
     void rollbackIfDue() {
-        if (inUse.tryLock()) {
-            try {
-                if (isRollbackDue) {
-                    isRollbackDue = false;
-                    rollback();
-                }
-            } finally {
-                inUse.unlock();
-            }
+        if (isRollbackDue) {
+            isRollbackDue = false;
+            rollback();
         }
     }
 

@@ -92,8 +92,16 @@ final class SessionPool implements AutoCloseable {
         if (isSweepDue.compareAndSet(false, true)) {
             SOON.execute(() -> {
                 isSweepDue.set(false);
-                idle.forEach(Session::rollbackIfDue);
+                idle.forEach(this::endReading);
             });
+        }
+    }
+
+    /** The session leaves the pool meanwhile, so that no call waits for it if its server hangs. */
+    private void endReading(Session session) {
+        if (session.isRollbackDue() && idle.remove(session)) {
+            session.rollbackIfDue();
+            giveBack(session);
         }
     }
 
