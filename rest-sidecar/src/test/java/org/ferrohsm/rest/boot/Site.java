@@ -92,7 +92,7 @@ final class Site implements AutoCloseable {
                 folder.toString()));
         settings.putAll(more);
         // PostgreSQL refuses a node whose clock stands still.
-        clock = settings.get("store").startsWith("postgres:")
+        clock = settings.getOrDefault("store", "").startsWith("postgres:")
                 ? Clock.systemUTC()
                 : ((InstantSource) () -> start.plusNanos(passed.get() + stepped.get())).withZone(ZoneOffset.UTC);
         ConfigValues config = ConfigValues.load(
