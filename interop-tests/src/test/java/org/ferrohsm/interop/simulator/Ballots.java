@@ -203,22 +203,27 @@ final class Ballots {
      * must be met too.
      */
     boolean satisfies(Ballot ballot, JsonNode terms, Inventory token) {
-        return ballot.spent < terms.path("activation").path("uses").asLong(1) && isInForce(ballot, terms, token);
+        return ballot.spent < terms.path("activation").path("uses").asLong(1)
+                && isInForce(ballot, terms, token)
+                && hasVotes(ballot, terms, token);
     }
 
-    /** The same, however often it has been spent. */
+    /** Whether its time and its policy still last. A spent approval needs no more, even if a voter has left since (ADR 112). */
     boolean isInForce(Ballot ballot, JsonNode terms, Inventory token) {
-        JsonNode emergency = terms.path("break-glass");
         Duration waited = Duration.between(ballot.opened, ballot.lastVote);
-
         return !ballot.hasEnded
                 && token.policy().stream().allMatch(policy -> policy.revision() == ballot.request.policyVersion())
                 && waited.compareTo(Rules.duration(terms, "decide-within", "PT24H")) <= 0
-                && !world.callBegan().isAfter(ballot.lastVote.plus(Rules.duration(terms, "use-within", "PT1H")))
-                && ((hasQuorum(ballot, terms, token) && hasOwnQuorum(ballot, token))
-                        || (emergency.has("after")
-                                && waited.plus(TOLERANCE).compareTo(Rules.duration(emergency, "after", "")) >= 0
-                                && hasQuorum(ballot, emergency, token)));
+                && !world.callBegan().isAfter(ballot.lastVote.plus(Rules.duration(terms, "use-within", "PT1H")));
+    }
+
+    private boolean hasVotes(Ballot ballot, JsonNode terms, Inventory token) {
+        JsonNode emergency = terms.path("break-glass");
+        Duration waited = Duration.between(ballot.opened, ballot.lastVote);
+        return (hasQuorum(ballot, terms, token) && hasOwnQuorum(ballot, token))
+                || (emergency.has("after")
+                        && waited.plus(TOLERANCE).compareTo(Rules.duration(emergency, "after", "")) >= 0
+                        && hasQuorum(ballot, emergency, token));
     }
 
     /** The newest approval that satisfies all these terms, and can have been used. */
