@@ -7,10 +7,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.bouncycastle.asn1.x509.Certificate;
-import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.ferrohsm.cli.command.StoredKey;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.cli.pki.PublicKeyBits;
 import org.ferrohsm.cli.source.SourceObject;
 import org.ferrohsm.cli.source.SourceObject.Result;
 import org.ferrohsm.client.Session;
@@ -99,15 +98,10 @@ final class ObjectImport {
 
     /** The bits of the public key that a key or a certificate has; empty if they cannot be read. */
     Optional<AttributeValue> publicKey() {
-        try {
-            SubjectPublicKeyInfo info = isA(Cko.CKO_CERTIFICATE)
-                    ? Certificate.getInstance(get(Cka.CKA_VALUE).asBytes()).getSubjectPublicKeyInfo()
-                    : SubjectPublicKeyInfo.getInstance(
-                            get(Cka.CKA_PUBLIC_KEY_INFO).asBytes());
-            return Optional.of(AttributeValue.of(info.getPublicKeyData().getBytes()));
-        } catch (RuntimeException unreadable) {
-            return Optional.empty();
-        }
+        return (isA(Cko.CKO_CERTIFICATE)
+                        ? PublicKeyBits.ofCertificate(get(Cka.CKA_VALUE).asBytes())
+                        : PublicKeyBits.ofInfo(get(Cka.CKA_PUBLIC_KEY_INFO).asBytes()))
+                .map(AttributeValue::of);
     }
 
     String label() {
