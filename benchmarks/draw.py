@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
-"""Draws the first table of docs/reference/benchmarks.md as softhsm.svg beside it. Run it when that table changes."""
+"""Draws the comparison with SoftHSM2 in docs/reference/benchmarks.md as softhsm.svg beside it. Run it when that table changes."""
 import re
 from pathlib import Path
 
@@ -11,7 +11,7 @@ PAGE = Path(__file__).resolve().parent.parent / "docs/reference/benchmarks.md"
 
 
 def ratios() -> dict[str, float]:
-    table = next(block for block in PAGE.read_text().split("\n\n") if block.startswith("|"))
+    table = next(block for block in PAGE.read_text().split("\n\n") if block.startswith("| times SoftHSM2's speed"))
     return {name.replace("`", ""): float(ratio) for name, ratio in re.findall(r"^\| ([^|]+) \| ([\d.]+) \(", table, re.MULTILINE)}
 
 
