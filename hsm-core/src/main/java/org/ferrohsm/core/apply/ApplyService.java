@@ -365,7 +365,7 @@ public final class ApplyService {
                 Changes.Rehearsed rehearsed = changes.rehearse(keys, requester, writer -> {
                     requireSame(plan, writer);
                     claims = writer.state().claims();
-                    steps.accept(writer);
+                    steps.rehearse(writer);
                 });
                 if (options.mode() != Mode.APPLY) {
                     return plan.outcome(Status.PLANNED, Optional.empty());
@@ -373,7 +373,7 @@ public final class ApplyService {
                 steps.requirePlace();
                 Outcome outcome = commit(plan, rehearsed.grants(), Optional.of(writer -> {
                     writer.prefetch(rehearsed);
-                    steps.accept(writer);
+                    steps.write(writer);
                 }));
                 if (outcome.status() == Status.APPLIED) {
                     steps.complete();

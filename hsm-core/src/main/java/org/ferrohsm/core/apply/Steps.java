@@ -45,6 +45,7 @@ import org.ferrohsm.core.named.Change;
 import org.ferrohsm.core.named.CleanKeys;
 import org.ferrohsm.core.named.KeyChange;
 import org.ferrohsm.core.named.NamedKey;
+import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.core.named.Version;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Holder;
@@ -58,7 +59,7 @@ import org.ferrohsm.crypto.object.PolicyTags;
  * The steps of a change that are about keys, clients, issuers, webhooks and PINs. They are made from the change's text, which approvers
  * have read. Keys and secrets are generated before the transaction, which would otherwise hold up the store.
  */
-final class Steps implements Consumer<Changes.Writer>, AutoCloseable {
+final class Steps implements AutoCloseable {
     private static final long CREDENTIAL_DAYS = 366;
 
     private final ApplyService.Parts parts;
@@ -67,6 +68,7 @@ final class Steps implements Consumer<Changes.Writer>, AutoCloseable {
     private final List<Consumer<Changes.Writer>> writes = new ArrayList<>();
     private final List<ApiToken> apiTokens = new ArrayList<>();
     private final List<KeyChange> keys = new ArrayList<>();
+    private boolean isRehearsed;
 
     Steps(ApplyService.Parts parts, Session officer) {
         this.parts = parts;
@@ -153,8 +155,20 @@ final class Steps implements Consumer<Changes.Writer>, AutoCloseable {
         return PolicyTags.of(key.attributes());
     }
 
-    @Override
-    public void accept(Changes.Writer writer) {
+    /** Makes the steps in a dry run. It checks each key after the earlier ones are written, and so refuses keys that exclude each other. */
+    void rehearse(Changes.Writer writer) {
+        writes.forEach(write -> write.accept(writer));
+        isRehearsed = true;
+    }
+
+    /**
+     * Makes the steps under the store's lock, after a rehearsal. It checks all keys before it writes the first, because each lookup
+     * that follows a write has to update the token's listing.
+     */
+    void write(Changes.Writer writer) {
+        if (!keys.stream().allMatch(key -> key.isCurrent(writer.state().rows().tx()))) {
+            throw NamedKeys.conflict();
+        }
         writes.forEach(write -> write.accept(writer));
     }
 
@@ -175,7 +189,7 @@ final class Steps implements Consumer<Changes.Writer>, AutoCloseable {
                                 : NamedChange.retag(target, String.join(",", after.list("tags"))));
         KeyChange prepared = parts.named().prepare(user, Authority.CHANGE, key, change, "");
         keys.add(prepared);
-        return writer -> writer.run(prepared.work());
+        return writer -> writer.run(isRehearsed ? prepared::write : prepared.work());
     }
 
     private static boolean isSuspension(Item key) {

@@ -20,7 +20,7 @@ import org.ferrohsm.store.support.Outcome;
  * states were asked for, because calls keep reading the same rows.
  */
 final class RowCache {
-    /** After this many queries for one row, all rows are dropped, so that a scan does not fill the memory. */
+    /** After this many queries for single rows, all rows are dropped, so that a scan does not fill the memory. */
     private static final int MAX_MISSES = 1024;
 
     private static final int MAX_PREFETCHED_BYTES = 16 << 20;
