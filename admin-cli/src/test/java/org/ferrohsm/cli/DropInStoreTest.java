@@ -136,6 +136,21 @@ class DropInStoreTest extends LineTest {
     }
 
     @Test
+    void an_import_makes_no_token_beside_a_damaged_one_that_may_have_its_label()
+            throws IOException, InterruptedException {
+        Script.run(folder, """
+                mkdir old
+                echo "directories.tokendir = $PWD/old" > conf
+                SOFTHSM2_CONF="$PWD/conf" softhsm2-util --init-token --free --label test --so-pin 123456 --pin $1
+                """);
+        write(DropInStore.TOKEN_FILE, "something else");
+        Outcome outcome = operator.runs(("import softhsm " + folder.resolve("old") + " --pin env:PIN" + SO).split(" "));
+        assertNotEquals(0, outcome.code(), outcome::toString);
+        assertContains(outcome.err(), DropInStore.TOKEN_FILE);
+        assertEquals(List.of(subfolder), new DropInStore(folder.resolve("tokens")).tokens());
+    }
+
+    @Test
     void a_webhook_is_refused() throws IOException {
         Files.writeString(folder.resolve("url"), "https://chat.example/hook");
         String add = "webhook add team --format slack --url file:%url" + SO;

@@ -48,6 +48,8 @@ abstract class ImportToken extends ImportVerb {
                 return copy(hsm, source, Destination.of(hsm, existing.get(), session));
             }
             if (existing.isEmpty()) {
+                // A token that does not open may have this label. Asking for it fails with the reason.
+                hsm.damagedSlots().forEach(hsm::token);
                 TokenLabels.requireDistinct(label, hsm.labels());
             }
             requireUserPin(userPin);
