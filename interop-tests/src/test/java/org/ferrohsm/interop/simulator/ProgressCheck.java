@@ -153,9 +153,17 @@ final class ProgressCheck {
         world.site.restart();
         world.honest.run("maintain");
         List<String> chains = world.place.chainsOf(world.site);
+        List<String> replaced = new ArrayList<>(chains.subList(0, Math.max(0, chains.size() - 1)));
+        // A store that was put back continues an older chain, which it may not delete before it has a new one.
+        world.node
+                .runtime()
+                .continuousBackups()
+                .chainsByEntry()
+                .get(0)
+                .forEach(current -> replaced.remove(current.chain()));
         world.place.enlarge();
         world.honest.run("maintain");
-        if (chains.size() > 1 && !world.place.chainsOf(world.site).containsAll(chains.subList(0, chains.size() - 1))) {
+        if (!world.place.chainsOf(world.site).containsAll(replaced)) {
             fail("a full place keeps the chains that are due", chains.size() + " chains");
         }
     }
