@@ -11,25 +11,38 @@ import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.VersionId;
 
 /**
- * Ends committed changes whose new keys wait for a place of {@code backup.to} (ADR 89). A version that replaces another is first stored
- * as {@code NAME@N}. It takes the name, and the old one is retired, only once it is saved.
+ * Finishes committed changes whose new keys must first be saved to a backup place, that is, a folder or bucket in
+ * {@code backup.to} (ADR 89).
+ *
+ * <p>A version that replaces another is first stored as {@code NAME@N}. It gets the plain label, and the old version is
+ * retired, only after it has been saved.
  */
 public final class AddedKeys {
     private AddedKeys() {}
 
-    /** Waits before changes are committed, if they add a key and no place works. */
+    /**
+     * Waits for a working backup place if one of the changes adds a key, and fails if none works in time. Call it
+     * before the changes are committed.
+     */
     public static void requirePlace(Session session, List<KeyChange> changes) {
         if (changes.stream().anyMatch(KeyChange::addsKey)) {
             session.access().saving().requirePlace();
         }
     }
 
-    /** Waits once for the keys of all the changes, and completes them. If no place has the keys in time, they are removed again. */
+    /**
+     * Waits until a backup place has the new keys of all the changes, and then completes the changes. If no backup
+     * place has the keys in time, they are removed again.
+     */
     public static void complete(NamedKeys named, Session session, List<KeyChange> changes) {
         complete(named, session, changes, false);
     }
 
-    /** The same, but keys that have cost an approval stay. A version that replaces another does not, since nothing would complete it. */
+    /**
+     * Waits until the new keys are saved and then completes the changes, but keeps unsaved keys on a timeout if an
+     * approval was spent on them. A version that replaces another is removed even then, because nothing would complete
+     * the replacement later.
+     */
     static void complete(NamedKeys named, Session session, List<KeyChange> changes, boolean isApproved) {
         KeySaving saving = session.access().saving();
         if (saving.waits()) {
@@ -44,12 +57,16 @@ public final class AddedKeys {
         }
         changes.forEach(KeyChange::complete);
         if (changes.stream().anyMatch(KeyChange::isStaged)) {
-            // The new version is safe. This only lets a restore find it under its name.
+            // The new version is saved already. This brief wait is for its final label, so that a restore finds it
+            // under its name.
             saving.warning();
         }
     }
 
-    /** Like {@link #complete}, for changes that are part of a larger one, which cannot be undone. So their keys stay, and are held until they are saved. */
+    /**
+     * Completes changes that belong to a larger change, which cannot be undone. Unlike {@link #complete}, it never
+     * removes their keys: they stay in the token, unsaved, until a backup place has them.
+     */
     public static void completeOrHold(Session session, List<KeyChange> changes) {
         if (changes.stream().anyMatch(KeyChange::isStaged)) {
             session.access().saving().requireAllSaved(session.access().token());
@@ -57,7 +74,10 @@ public final class AddedKeys {
         changes.forEach(KeyChange::complete);
     }
 
-    /** An object that goes with a new version, as it is stored until that is saved. */
+    /**
+     * Returns a new version, or an object that is stored with it, in the temporary form that it has until the version
+     * is saved: with the label {@code NAME@N} instead of the plain label.
+     */
     static HsmObject staged(HsmObject object, HsmObject version) {
         String name = NamedKey.nameOf(version);
         return Version.labelOf(object).equals(name)

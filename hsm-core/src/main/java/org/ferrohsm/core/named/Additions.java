@@ -36,7 +36,7 @@ import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.SharedKey;
 import org.ferrohsm.crypto.object.VersionId;
 
-/** Adds a version that is generated, imported, copied or unwrapped. */
+/** Plans the addition of a version that is generated, imported, copied or unwrapped. */
 final class Additions {
     private static final int FIRST_ID_BYTES = 8;
     private static final List<Long> USES = List.of(Cka.CKA_SIGN, Cka.CKA_DECRYPT, Cka.CKA_UNWRAP, Cka.CKA_DERIVE);
@@ -51,13 +51,19 @@ final class Additions {
         this.next = new NewVersion(draft);
     }
 
-    /** False for a key that is certainly out of use, which spares a lookup for each old version. */
+    /**
+     * Returns false if a key's own attributes show that it is out of use: it is compromised, or it is retired and not a
+     * KMIP client's. This saves a lookup of the state for each old version.
+     */
     static boolean mayBeInUse(HsmObject key) {
         KeyState state = KeyStatus.ofValue(key.attributes()).state();
         return (state != KeyState.RETIRED || KmipKey.is(key.attributes())) && state != KeyState.COMPROMISED;
     }
 
-    /** Destroys what stands under a name for Java's key store: its current version, or a certificate. */
+    /**
+     * Destroys what Java's key store sees as the entry with this name: the current version, and any certificate that
+     * belongs to no key.
+     */
     static void clear(Draft draft, NamedKey key) {
         if (key.isAmbiguous()) {
             throw Fault.TEMPLATE_INCOMPLETE.because(
@@ -113,7 +119,8 @@ final class Additions {
             requireAlike(present.get(), secret);
             requireUsableAs(present.get().key(), material.secret());
             Step step = found(present.get());
-            // A repeated import must not bring back a certificate that has been renewed.
+            // Import only a newer certificate, unless the caller asks to replace it. Otherwise a repeated import would
+            // bring back a certificate that has since been renewed.
             if (!present.get().isHidden()
                     && (change.replacing() || Certificates.isNewer(draft, step.object(), change.chain()))) {
                 Certificates.importWith(draft, step, change.chain());
@@ -125,7 +132,7 @@ final class Additions {
                 draft, store(AuditAction.OBJECT_CREATE, secret, material, change.replacing()), change.chain());
     }
 
-    /** Stores a secret key as a version of its own, even if another has its value. */
+    /** Stores a secret key as a new version, even if an existing version has the same value. */
     void register(Material material) {
         HsmObject secret = draft.change.own(
                 draft.named.objects().build(draft.session, named(material.secret(), id(material.secret()))));
@@ -140,7 +147,8 @@ final class Additions {
         Optional<Version> present = key.current()
                 .filter(version -> isPresentAs(version, source)
                         && differences(version, source).isEmpty());
-        // A program that is run again after the approval has the same key in another session object.
+        // Bind the approval to the key's value, not to the object. A program that is run again after the approval has
+        // the same key in another session object.
         PrivateRows keyed = new PrivateRows(draft.session.access().keys(), draft.named.random());
         String value = keyed.fingerprint(source);
         draft.terms.with(value.getBytes(StandardCharsets.US_ASCII));
@@ -152,7 +160,10 @@ final class Additions {
         }
     }
 
-    /** A preview leaves no record, so it must not confirm a guess of a held password. */
+    /**
+     * Returns whether a version has the value of {@code secret}. It returns false for a held key that may be a KMIP
+     * client's password, because a preview leaves no audit record and so must not confirm a guess.
+     */
     private static boolean isPresentAs(Version version, HsmObject secret) {
         return !KmipKey.mayBePassword(version.key().attributes()) && ValueIndex.haveSameValue(version.key(), secret);
     }
@@ -209,7 +220,7 @@ final class Additions {
         }
     }
 
-    /** Adds a version like {@code model}. */
+    /** Generates the next version, with the type, size, uses and restrictions of {@code model}. */
     void succeed(HsmObject model) {
         next.begin(false);
         if (draft.isPreview) {
@@ -258,7 +269,10 @@ final class Additions {
         draft.steps.add(new Step(Action.ADD, key, null, next.number(), next.detail()));
     }
 
-    /** Takes the objects over, of which the private or secret key is the last, and returns them as they are to be stored. */
+    /**
+     * Adds the step for a new version, and returns its objects as they are to be stored. The last of {@code made} is
+     * the private or secret key. The change becomes responsible for closing the objects.
+     */
     private List<HsmObject> add(List<HsmObject> made) {
         made.forEach(draft.change::own);
         List<HsmObject> stored = made.stream()
@@ -287,7 +301,11 @@ final class Additions {
         });
     }
 
-    /** Whoever is told that the token has a key deletes its file, and looks for it by the id that they gave. */
+    /**
+     * Refuses an import if the version that already has the key's value is in the trash, or has another CKA_ID than the
+     * one requested. A user who is told that the token has the key will delete the key's file, and will look for the
+     * key by the requested CKA_ID.
+     */
     private static void requireUsableAs(HsmObject present, Template wanted) {
         String has = "the token already has this key as " + KeyWording.quoted(present);
         if (present.ownStatus().state() == KeyState.TRASHED) {
@@ -312,7 +330,10 @@ final class Additions {
                 : Optional.of("uses: see `ferrohsm key show`");
     }
 
-    /** The digest is keyed, since a template may hold the key's value. */
+    /**
+     * Binds the approval to the source and the templates of the new key. The templates' digests are keyed, because a
+     * template may contain the key's value.
+     */
     private void bind(Material material) {
         PrivateRows keyed = new PrivateRows(draft.session.access().keys(), draft.named.random());
         draft.terms.with(material.source());

@@ -22,15 +22,22 @@ import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.VersionId;
 import org.ferrohsm.crypto.primitive.Binding;
 
-/** Decides from a change's effects which approval it needs, whichever interface asks for it (invariant 6). */
+/**
+ * Decides which approval a change needs. The decision depends on the change's effects, not on the interface that asks
+ * for it (invariant 6).
+ */
 final class Approvals {
     private Approvals() {}
 
-    /** What the policy must allow; empty if it has no say. */
+    /**
+     * Returns the action that the policy must allow before the change is committed, or empty if the policy need not be
+     * asked.
+     */
     static Optional<GovernedAction> needed(Draft draft, String effects) {
         boolean certifies = !draft.certificates.isEmpty();
         String text = certifies ? effects + ": " + draft.certificates.text() : effects;
-        // A destruction that is recorded as a change needs the administration too.
+        // A destruction whose audit action is OBJECT_CHANGE needs the administration's approval in addition to the
+        // rules for "destroy".
         AuditAction action = draft.needsAdministration
                         || certifies
                         || draft.disposed.stream()
@@ -39,7 +46,7 @@ final class Approvals {
                 : draft.has(Action.TRASH) ? AuditAction.KEY_STATE : AuditAction.OBJECT_DESTROY;
         Optional<GovernedAction> destruction = governed(draft, action, GovernedOperation.DESTROY, draft.disposed, text);
         Optional<GovernedAction> administration = administration(draft, text);
-        // A request has one operation, and neither approval stands for the other.
+        // A request covers only one operation, and neither of these two approvals can substitute for the other.
         if (destruction.isPresent() && administration.isPresent()) {
             throw Fault.FUNCTION_REJECTED.because(
                     "this change both destroys something and needs the policy's administration: make it in two steps");
@@ -47,7 +54,8 @@ final class Approvals {
         if (!certifies) {
             return destruction.or(() -> administration).or(() -> arrival(draft, text));
         }
-        // The policy may except a rotation, which then must not stand for the certificate.
+        // The policy may exempt rotations from the administration. A rotation must then not count as the approval of
+        // the certificate change.
         return destruction
                 .or(() -> administration.filter(each -> each.operation().isAdministration()))
                 .or(() -> arrival(draft, text))
@@ -58,7 +66,10 @@ final class Approvals {
                         text)));
     }
 
-    /** A new key is another object in each attempt, so the request names none. */
+    /**
+     * Returns the action for a change that is marked as needing the administration, such as giving a protected name a
+     * new key. The action names no key, because a new key has another id in each attempt.
+     */
     private static Optional<GovernedAction> arrival(Draft draft, String text) {
         return draft.needsAdministration
                 ? Optional.of(draft.action(AuditAction.KEY_STATE, GovernedOperation.STATE, null, text))
@@ -73,7 +84,7 @@ final class Approvals {
         if (!edited.isEmpty()) {
             return governed(draft, AuditAction.OBJECT_CHANGE, GovernedOperation.RETAG, edited, text);
         }
-        // Suspension is the emergency stop, and can be undone: it never waits for approvers.
+        // SUSPEND is not in this list. It is the emergency stop and can be undone, so it never waits for approvers.
         List<HsmObject> moved = objects(draft.steps(
                 Action.RESUME,
                 Action.RETIRE,
@@ -99,7 +110,7 @@ final class Approvals {
         };
     }
 
-    /** The newest first, and copies last. */
+    /** Returns the steps' objects, the newest version first and copies last. */
     private static List<HsmObject> objects(List<Step> steps) {
         return steps.stream()
                 .sorted(Comparator.comparingLong(step -> step.key == null ? 1 : -step.number))
@@ -116,7 +127,10 @@ final class Approvals {
                 : Optional.of(draft.action(action, operation, keys.get(0), text).alsoTo(keys.subList(1, keys.size())));
     }
 
-    /** What an approval is bound to: the effects, and the objects as they were when it was asked for. */
+    /**
+     * Returns the digest that an approval is bound to. It covers the change's effects, and the affected objects as they
+     * were when the approval was requested.
+     */
     static byte[] digest(Draft draft) {
         Binding all = Binding.of("ferrohsm key effects").with(draft.terms.bytes());
         for (Step step : draft.steps) {
@@ -139,7 +153,7 @@ final class Approvals {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Whether the policy lets an object be destroyed without approval and without counting. */
+    /** Returns whether the policy lets an object be destroyed with no approval and no limit to count against. */
     static boolean isFreeToDestroy(Draft draft, HsmObject object) {
         return draft.policy.isEmpty()
                 ? !PolicyTags.has(object.attributes())
@@ -148,8 +162,11 @@ final class Approvals {
     }
 
     /**
-     * Whether a part is destroyed with its key. One that is protected by itself stays, unless the key needs an approval anyway,
-     * which then covers both.
+     * Returns whether a public key or certificate is destroyed together with its private key.
+     *
+     * <p>A part that no approval could destroy stays. A part whose destruction a rule of its own restricts also stays,
+     * unless destroying the key is restricted too. In that case the part is added to {@code draft.disposed}, so that
+     * one request covers both.
      */
     static boolean letsFollow(Draft draft, HsmObject key, HsmObject part) {
         if (isProtected(draft, part)) {
@@ -161,7 +178,7 @@ final class Approvals {
         return !isFreeToDestroy(draft, key) && draft.disposed.add(part);
     }
 
-    /** Whether no approval would let a part be destroyed. */
+    /** Returns whether a public key or certificate cannot be destroyed, even with an approval. */
     static boolean isProtected(Draft draft, HsmObject part) {
         if (!part.attributes().flag(Cka.CKA_DESTROYABLE) || Parts.isTrustedCertificate(part)) {
             return true;
@@ -177,7 +194,10 @@ final class Approvals {
                 .orElse(PolicyTags.has(part.attributes()));
     }
 
-    /** The policy's default does not count: a rule for a key's tag is meant for the whole key, although its parts have no tags. */
+    /**
+     * Returns whether a rule for {@code destroy} selects this public key or certificate itself. The policy's default
+     * does not count: a rule for a key's tag is meant for the whole key, although the key's parts have no tags.
+     */
     static boolean hasOwnRule(Draft draft, HsmObject part) {
         return draft.policy
                 .filter(activePolicy ->

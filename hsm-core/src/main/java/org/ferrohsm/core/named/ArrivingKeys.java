@@ -28,13 +28,17 @@ import org.ferrohsm.crypto.object.SharedKey;
 import org.ferrohsm.crypto.primitive.Binding;
 
 /**
- * Compares the value of each key that comes into a token with its protected keys, whichever way it comes (ADR 108).
- * A copy must not escape their rules, and under version 2 of the policy the administration decides whether it is stored.
+ * Checks whether a key that enters a token, through any interface, has the value of one of the token's protected keys
+ * (ADR 108). Such a copy must not escape the rules of its original. Under version 2 of the policy, the administration
+ * must also approve storing it.
  */
 final class ArrivingKeys {
     private ArrivingKeys() {}
 
-    /** For a change by name: keys that are imported, unwrapped, kept or recovered, and those that leave the archive or the trash. */
+    /**
+     * Checks the keys that a change by name brings in: those that are imported, unwrapped, copied from a session or
+     * recovered, and those that leave the key archive or the trash.
+     */
     static void admit(Draft draft) {
         PolicyDocument policy = draft.policy
                 .map(ActivePolicy::policy)
@@ -57,7 +61,8 @@ final class ArrivingKeys {
                         draft.remarks.add(KeyWording.quoted(key) + " is a copy of " + KeyWording.version(original)
                                 + otherFlags(key, original));
                     });
-            // Its own name is reserved, and a recovery has its own request.
+            // A destroyed key needs approval to return under another name. Its own name is still protected, so that
+            // case is checked elsewhere, and a recovery has its own request.
             destroyedOriginal(draft.named.guard(), draft.session, policy, key)
                     .filter(original ->
                             !draft.recovers && !NamedKey.nameOf(original).equals(NamedKey.nameOf(key)))
@@ -86,7 +91,10 @@ final class ArrivingKeys {
         }
     }
 
-    /** For the objects that one PKCS#11 call stores. */
+    /**
+     * Returns the approval that a PKCS#11 call needs because it stores copies of protected keys, or empty if it needs
+     * none.
+     */
     static Optional<ObjectApproval> approval(
             NameGuard guard, Session session, AuditAction action, List<HsmObject> objects) {
         PolicyDocument policy = guard.policy(session.access().token())
@@ -105,7 +113,7 @@ final class ArrivingKeys {
                 clauses.add(
                         "a copy of " + (stored.isPresent() ? KeyWording.version(original) : asDestroyed(original) + ",")
                                 + " as " + KeyWording.quoted(copy) + otherFlags(copy, original));
-                // The copy has another id in each attempt.
+                // Leave CKA_UNIQUE_ID out of the approved data, because the copy gets another id in each attempt.
                 Template.Builder attributes = Template.builder();
                 copy.attributes().without(Cka.CKA_UNIQUE_ID).asMap().forEach(attributes::put);
                 copies.with(CallBytes.key(original)).with(CallBytes.template(attributes.build()));
@@ -138,7 +146,7 @@ final class ArrivingKeys {
         return KeyWording.version(original) + ", which has been DESTROYED";
     }
 
-    /** The flags in which a copy differs from its original, in words. */
+    /** Describes, for approvers, the boolean attributes in which a copy differs from its original. */
     private static String otherFlags(HsmObject copy, HsmObject original) {
         List<AttributeValue> flags = List.of(AttributeValue.of(true), AttributeValue.of(false));
         List<String> changes = original.attributes().asMap().entrySet().stream()
@@ -150,15 +158,20 @@ final class ArrivingKeys {
     }
 
     /**
-     * Whether its value is looked for among the protected keys, which those of KMIP clients and shared keys are not.
-     * A held secret may be a password, and a refusal would confirm a guess at it.
-     * A shared key has the public key of the one that was split, which the administration has approved.
+     * Returns whether a key's value is compared with those of the protected keys.
+     *
+     * <p>Keys of KMIP clients are not compared: a held key may be a password, and a refusal would confirm a guess at
+     * it. Shared keys are not compared either: a shared key has the public key of the key that was split, and the
+     * administration has approved the split.
      */
     private static boolean isCompared(HsmObject key) {
         return key.holdsSecret() && !KmipKey.is(key.attributes()) && !SharedKey.is(key.attributes());
     }
 
-    /** The protected keys with a key's value. */
+    /**
+     * Returns the other stored keys that have this key's value and that the policy protects. Keys of KMIP clients are
+     * left out.
+     */
     static Stream<HsmObject> originals(NameGuard guard, Session session, PolicyDocument policy, HsmObject key) {
         if (!isCompared(key)) {
             return Stream.empty();

@@ -37,9 +37,15 @@ import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.jspecify.annotations.Nullable;
 
-/** The effects of one change on the certificates and chains of protected keys, which the administration must approve (ADR 84). */
+/**
+ * Collects what one change does to the certificates and certificate chains of protected keys. The administration must
+ * approve these effects (ADR 84).
+ */
 final class CertificateChanges {
-    /** One stored certificate. {@code before} is null if it is new, and {@code after} if it is destroyed. */
+    /**
+     * The change to one stored certificate. {@code before} is null if the certificate is new, and {@code after} is null
+     * if it is destroyed.
+     */
     private record Edit(
             @Nullable HsmObject before, @Nullable HsmObject after, Holder holder) {
         HsmObject certificate() {
@@ -49,10 +55,13 @@ final class CertificateChanges {
 
     private final List<Edit> edits = new ArrayList<>();
 
-    /** The key's certificate and its issuers, if the change gives it some. */
+    /** The key's new certificate followed by its issuers, or empty if the change gives the key no certificate. */
     private final List<X509Certificate> chain = new ArrayList<>();
 
-    /** For a call of PKCS#11. */
+    /**
+     * Returns the approval that a PKCS#11 call needs because it stores, changes or destroys a protected certificate, or
+     * empty if it needs none.
+     */
     static Optional<ObjectApproval> approval(
             NameGuard guard, Session session, AuditAction action, @Nullable HsmObject before, List<HsmObject> after) {
         UUID token = session.access().token();
@@ -79,7 +88,8 @@ final class CertificateChanges {
                                                 changes.action(session, action, GovernedOperation.DESTROY, before))
                                 instanceof Decision.Allow allow
                         && allow.limits().isEmpty())) {
-            // A destruction that is recorded as a change needs its rules and the administration too.
+            // The rules for "destroy" restrict this certificate. DESTROY with the audit action OBJECT_CHANGE makes one
+            // request need both those rules and the administration.
             governed = changes.action(session, AuditAction.OBJECT_CHANGE, GovernedOperation.DESTROY, before);
         }
         return Optional.of(new ObjectApproval(guard.governance(), governed, CallBytes.digest(changes.bytes())));
@@ -91,7 +101,10 @@ final class CertificateChanges {
                 session.access().token(), Gate.requester(session), action, operation, object, text());
     }
 
-    /** For a change by name. A job and a change of the whole token only move certificates with their keys. */
+    /**
+     * Collects the certificate changes of a change by name. The result is empty for {@link Authority#JOB} and
+     * {@link Authority#CHANGE}, because these only move certificates together with their keys.
+     */
     static CertificateChanges of(Draft draft) {
         CertificateChanges changes = new CertificateChanges();
         if (draft.authority == Authority.JOB
@@ -122,7 +135,10 @@ final class CertificateChanges {
         return changes;
     }
 
-    /** The parts that only go along with a key, whose own rules decide, or make way for a name's new key. */
+    /**
+     * Returns the ids of the objects whose change needs no approval as a certificate change. They either just follow
+     * their key, whose own rules decide, or are relabelled to free the name for its new key.
+     */
     private static Set<UUID> following(Draft draft, ProtectedCertificates lookup) {
         Set<UUID> certified = draft.steps(Action.CERTIFY, Action.UNCERTIFY).stream()
                 .flatMap(step -> step.parts.stream())
@@ -155,7 +171,10 @@ final class CertificateChanges {
                 .ifPresent(holder -> edits.add(new Edit(before, after, holder)));
     }
 
-    /** Whom to trust is for the SO to say. */
+    /**
+     * Returns the types of the attributes that differ. CKA_TRUSTED is left out, because the SO decides which
+     * certificates are trusted.
+     */
     private static List<Long> differences(HsmObject before, HsmObject after) {
         return Stream.of(before, after)
                 .flatMap(object -> object.attributes().asMap().keySet().stream())
@@ -172,14 +191,17 @@ final class CertificateChanges {
         return edits.isEmpty();
     }
 
-    /** The key that the request names. One among {@code inserted} is another object in each attempt. */
+    /**
+     * Returns the protected key that the request names, or null if that key is among {@code inserted}. A new key cannot
+     * be named, because it has another id in each attempt.
+     */
     @Nullable
     HsmObject storedKey(List<HsmObject> inserted) {
         HsmObject key = edits.get(0).holder.key();
         return inserted.stream().anyMatch(each -> each.id().equals(key.id())) ? null : key;
     }
 
-    /** What an approval is bound to. */
+    /** Returns the data that the approval of a PKCS#11 call is bound to: each old object, and its new attributes. */
     byte[] bytes() {
         Binding all = Binding.of("ferrohsm certificate changes");
         for (Edit edit : edits) {
@@ -193,7 +215,10 @@ final class CertificateChanges {
         return all.bytes();
     }
 
-    /** The certificates alone, for a change by name, whose steps say where they go. */
+    /**
+     * Returns the data that the approval of a change by name is bound to. It has only the certificates' values, because
+     * the change's steps already say where they go.
+     */
     byte[] values() {
         Binding all = Binding.of("ferrohsm certificates");
         edits.forEach(edit -> all.with(edit.after != null).with(Chains.value(edit.certificate())));
@@ -235,7 +260,10 @@ final class CertificateChanges {
         return type == Chains.ISSUERS ? "other issuers" : "another " + Cka.name(type);
     }
 
-    /** The TBSCertificate of a key's new certificate, if the change stores nothing else and its chain verifies. */
+    /**
+     * Returns the TBSCertificate of the key's new certificate, if the change stores no other protected certificate and
+     * the signatures in the certificate chain verify. Otherwise returns empty.
+     */
     Optional<byte[]> onlyNew() {
         if (chain.isEmpty()) {
             return Optional.empty();

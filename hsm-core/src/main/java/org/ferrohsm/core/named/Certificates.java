@@ -25,9 +25,15 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyStatus;
 
-/** Stores and removes certificates. A key's own has its CKA_ID and label, and its issuers have neither. */
+/**
+ * Plans the storing and removal of certificates. A key's own certificate gets the key's CKA_ID and label. Issuers get
+ * no CKA_ID, and no label unless {@link Draft#namesIssuers} is set.
+ */
 final class Certificates {
-    /** RFC 5280 section 4.1.2.2 allows 20 bytes, and some issuers add one for the sign. */
+    /**
+     * The longest serial number that is accepted, 21 bytes. RFC 5280 section 4.1.2.2 allows 20 bytes, and some issuers
+     * add one for the sign.
+     */
     private static final int LONGEST_SERIAL_BITS = 168;
 
     private static final byte[] NO_ID = new byte[0];
@@ -42,7 +48,10 @@ final class Certificates {
         this.chains = new Chains(draft.rows);
     }
 
-    /** Gives a key its one certificate, or with an empty list, none. */
+    /**
+     * Replaces a key's certificates with the one in {@code encoded} that has its public key, and stores the others as
+     * issuers. An empty list removes the key's certificates.
+     */
     static void certify(Draft draft, HsmObject key, List<byte[]> encoded) {
         if (key.objectClass() == Cko.CKO_SECRET_KEY && !encoded.isEmpty()) {
             throw Fault.DATA_INVALID.because("a secret key cannot have a certificate");
@@ -59,7 +68,11 @@ final class Certificates {
         certificates.replace(key, own, given);
     }
 
-    /** For a key that is imported: a file may have only its issuers, but not the certificate of another key in place of its own. */
+    /**
+     * Stores the certificates that come with an imported key. If none of them is for the key, they are stored as
+     * issuers. The import is then refused if one is neither a CA's nor self-issued, because that is another key's
+     * certificate.
+     */
     static void importWith(Draft draft, Step step, List<byte[]> encoded) {
         List<X509Certificate> given = parse(encoded);
         if (ownAmong(given, step.object()).isPresent()) {
@@ -75,7 +88,10 @@ final class Certificates {
         new Certificates(draft).share(given, step.parts);
     }
 
-    /** Whether the key has no certificate, or an older one than the chain has for it. */
+    /**
+     * Returns whether the key has no certificate, or {@code encoded} has a newer certificate for it than the stored
+     * one.
+     */
     static boolean isNewer(Draft draft, HsmObject key, List<byte[]> encoded) {
         Optional<X509Certificate> stored = draft.parts.certificate(key).flatMap(Chains::parse);
         return stored.isEmpty()
@@ -104,7 +120,10 @@ final class Certificates {
                 "");
     }
 
-    /** Removes a part. A certificate that is in another key's chain stays, as one of the shared issuers. */
+    /**
+     * Removes a public key or a certificate. A certificate that another key's certificate chain needs is kept as a
+     * shared issuer, without its label and CKA_ID.
+     */
     static void remove(Draft draft, HsmObject part, boolean renewed) {
         if (!part.isKey() && new Chains(draft.rows).isNeeded(draft.named.index(), part, renewed)) {
             draft.change.update(
@@ -156,7 +175,7 @@ final class Certificates {
         }
     }
 
-    /** The key's certificates, and those that a destroyed key has left under its label and CKA_ID. */
+    /** Returns the key's certificates, and those that a destroyed key has left under the same label and CKA_ID. */
     private List<HsmObject> present(HsmObject key) {
         byte[] id = key.attributes().bytes(Cka.CKA_ID);
         Stream<HsmObject> left = draft.key.objects().stream()
@@ -183,7 +202,10 @@ final class Certificates {
         step.parts.add(certificate);
     }
 
-    /** A certificate that was stored before its key, under the key's name or its subject, becomes the key's own. */
+    /**
+     * Stores a key's own certificate, and returns the object. If the certificate was already stored without a CKA_ID,
+     * under the key's label or under its subject, that object is reused.
+     */
     private HsmObject attach(HsmObject key, X509Certificate own, byte[] issuers) {
         byte[] id = key.attributes().bytes(Cka.CKA_ID);
         String label = Version.labelOf(draft.change.after(key));
@@ -206,7 +228,10 @@ final class Certificates {
         return certificate;
     }
 
-    /** A renewed certificate that comes alone keeps the issuers of the old one, if they still fit. */
+    /**
+     * Returns the issuers of the key's old certificate if the first of them has signed the new one too, and otherwise
+     * none. A certificate that is renewed without its certificate chain thus keeps its issuers.
+     */
     private List<X509Certificate> formerIssuers(X509Certificate own, List<HsmObject> old) {
         if (old.isEmpty()) {
             return List.of();
@@ -218,7 +243,10 @@ final class Certificates {
         return !former.isEmpty() && Chains.hasSigned(former.get(0), own) ? former : List.of();
     }
 
-    /** By their names, because this JDK may not know the algorithm of a signature. */
+    /**
+     * Puts the issuers of {@code own} in order, nearest first. They are linked by their names, and a signature only
+     * chooses among equal names, because this JDK may not know the signature's algorithm.
+     */
     private static List<X509Certificate> ordered(X509Certificate own, List<X509Certificate> others) {
         List<X509Certificate> left = new ArrayList<>(others);
         List<X509Certificate> chain = new ArrayList<>();

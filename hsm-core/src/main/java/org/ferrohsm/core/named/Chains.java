@@ -27,7 +27,10 @@ import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.primitive.HostJce;
 
-/** A certificate's issuers. They are objects that all keys share, so a key's certificate records which ones were stored with it. */
+/**
+ * Builds certificate chains from stored certificates. Issuers are separate objects that all keys share, so a key's
+ * certificate records, in CKA_FERROHSM_ISSUERS, which issuers were stored with it.
+ */
 public final class Chains {
     /** CKA_FERROHSM_ISSUERS: the SHA-256 digests of a certificate's issuers, nearest first. */
     static final long ISSUERS = Cka.CKA_VENDOR_DEFINED | 0x46484d0bL;
@@ -46,7 +49,7 @@ public final class Chains {
         this.rows = rows;
     }
 
-    /** The certificate and its issuers, in DER. */
+    /** Returns the certificate followed by its issuers, each in DER. */
     public List<byte[]> of(HsmObject certificate) {
         List<byte[]> chain = new ArrayList<>();
         Optional<HsmObject> next = Optional.of(certificate);
@@ -61,7 +64,8 @@ public final class Chains {
         List<byte[]> recorded = recorded(leaf);
         boolean isRoot = hasSigned(last, last);
         if (isRoot && step >= recorded.size()) {
-            // Thousands of self-signed certificates may have one subject.
+            // Stop at a root without searching, because thousands of self-signed certificates may have the same
+            // subject.
             return Optional.empty();
         }
         List<HsmObject> candidates = withSubject(last.getIssuerX500Principal().getEncoded());
@@ -75,14 +79,17 @@ public final class Chains {
                 .filter(each ->
                         parse(each).filter(issuer -> hasSigned(issuer, last)).isPresent())
                 .toList();
-        // An operator has stored those with a label. Any client can add to the others.
+        // Prefer an issuer with a label, which an operator has stored. Any client can add issuers without a label.
         Optional<HsmObject> labelled = signers.stream()
                 .filter(each -> !Version.labelOf(each).isEmpty())
                 .reduce((older, newer) -> newer);
         return labelled.isPresent() || leaf.attributes().contains(ISSUERS) ? labelled : storedWith(leaf, signers);
     }
 
-    /** For a certificate without a record: the last issuer that was there before it, or else the first that came after. */
+    /**
+     * Chooses the issuer for a certificate that has no CKA_FERROHSM_ISSUERS: the last signer that was stored before the
+     * certificate, or else the first that was stored after it.
+     */
     private static Optional<HsmObject> storedWith(HsmObject leaf, List<HsmObject> signers) {
         long time = Identities.created(leaf.id()).orElse(0L);
         return signers.stream()
@@ -90,7 +97,10 @@ public final class Chains {
                         Identities.created(newer.id()).orElse(Long.MAX_VALUE) <= time ? newer : older);
     }
 
-    /** Issuers are shared, so a remote client gets those of its certificates whatever their labels. */
+    /**
+     * Returns the stored certificates with this subject, including those whose labels a remote client may not see.
+     * Issuers are shared, so such a client must get the issuers of its certificates whatever their labels are.
+     */
     private List<HsmObject> withSubject(byte[] subject) {
         return rows.findAll(havingSubject(subject).build());
     }
@@ -99,13 +109,16 @@ public final class Chains {
         return Template.builder().put(Cka.CKA_CLASS, Cko.CKO_CERTIFICATE).put(Cka.CKA_SUBJECT, subject);
     }
 
-    /** The stored objects that have this certificate. */
+    /** Returns the stored objects whose value is this certificate. */
     List<HsmObject> holding(X509Certificate certificate) {
         return holding(
                 certificate, withSubject(certificate.getSubjectX500Principal().getEncoded()));
     }
 
-    /** Those of them with one of these labels. It does not read the others that have the subject. */
+    /**
+     * Returns the stored objects whose value is this certificate and that have one of these labels. It does not read
+     * other certificates with the same subject.
+     */
     List<HsmObject> holding(X509Certificate certificate, String... labels) {
         byte[] subject = certificate.getSubjectX500Principal().getEncoded();
         return holding(
@@ -124,9 +137,10 @@ public final class Chains {
     }
 
     /**
-     * Whether another key's chain would lose an issuer without this object.
+     * Returns whether another key's certificate chain would lose an issuer if this object were removed.
      *
-     * @param renewed whether a newer certificate takes its place, which chains without a record then find
+     * @param renewed whether a newer certificate replaces this one. Certificates without CKA_FERROHSM_ISSUERS then find
+     *     the newer one instead
      */
     boolean isNeeded(ValueIndex index, HsmObject certificate, boolean renewed) {
         X509Certificate issuer = parse(certificate).orElse(null);
@@ -140,7 +154,7 @@ public final class Chains {
                                 && parse(other)
                                         .filter(each -> hasSigned(issuer, each))
                                         .isPresent()));
-        // Chains follow the issuers' names, so only descendants can have this certificate in theirs.
+        // Certificate chains follow the issuers' names, so only this certificate's descendants need to be searched.
         Set<X500Principal> seen = new HashSet<>(Set.of(issuer.getSubjectX500Principal()));
         Deque<X500Principal> issuers = new ArrayDeque<>(seen);
         while (!issuers.isEmpty()) {

@@ -17,7 +17,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.service.KeyService;
 import org.ferrohsm.crypto.object.HsmObject;
 
-/** A change to a named key, as its caller asks for it. {@link NamedKeys} works out what follows from it. */
+/** A change to a named key, as its caller requests it. {@link NamedKeys} works out its further effects. */
 public final class Change {
     private final Consumer<Draft> planner;
 
@@ -33,17 +33,20 @@ public final class Change {
         return new Change(draft -> plan(draft, change));
     }
 
-    /** Generates a version like the newest, and leaves the older ones in use. */
+    /** Returns a change that generates a version like the newest, and leaves the older versions in use. */
     public static Change addVersion() {
         return new Change(draft -> Rotations.rotate(draft, false));
     }
 
-    /** Retires the active versions below a number. */
+    /** Returns a change that retires the active versions whose numbers are below {@code number}. */
     public static Change retireBelow(long number) {
         return new Change(draft -> Rotations.retireBelow(draft, number));
     }
 
-    /** Generates a version because the newest has reached its period, unless something now speaks against that. */
+    /**
+     * Returns a change that generates a version because the rotation period of the newest has passed. It does nothing
+     * if automatic rotation no longer applies to the key, for example because the key has been suspended.
+     */
     public static Change addScheduledVersion() {
         return new Change(draft -> {
             if (draft.key
@@ -55,7 +58,10 @@ public final class Change {
         });
     }
 
-    /** Retires and disables the versions below two numbers, and sets the seconds between rotations. A negative value changes nothing. */
+    /**
+     * Returns a change that retires the versions below {@code retireBelow}, disables those below {@code disableBelow},
+     * and sets the rotation period to {@code rotateAfter} seconds. A negative argument leaves its setting unchanged.
+     */
     public static Change configure(long retireBelow, long disableBelow, long rotateAfter) {
         return new Change(draft -> {
             Rotations.retireBelow(draft, retireBelow);
@@ -68,7 +74,10 @@ public final class Change {
         });
     }
 
-    /** A copy of this change, whose new key also gets these attributes of {@code VersionSettings}. */
+    /**
+     * Returns a copy of this change whose new key also gets these attributes, which are those of
+     * {@code VersionSettings}.
+     */
     public Change with(AttributeSet settings) {
         return new Change(draft -> {
             draft.settings = settings;
@@ -76,7 +85,10 @@ public final class Change {
         });
     }
 
-    /** Adds the result of a dealing, whose private key is the last object. */
+    /**
+     * Returns a change that adds the objects which a dealing, the distribution of a shared key's shares, has produced.
+     * The private key is the last object.
+     */
     static Change addShared(List<HsmObject> objects, boolean retires) {
         return new Change(draft -> {
             new Additions(draft).shared(objects);
@@ -86,7 +98,7 @@ public final class Change {
         });
     }
 
-    /** Stores a public key under a name that nothing has. */
+    /** Returns a change that stores a public key alone. It is refused if a key or certificate already has the name. */
     public static Change addPublicKey(Template template) {
         return new Change(draft -> new Additions(draft).publicKeyAlone(template));
     }
@@ -95,7 +107,11 @@ public final class Change {
         return new Change(draft -> objects(draft, keys).forEach(key -> Moves.move(draft, key, transition)));
     }
 
-    /** Changes the state of those among {@code versions} that the transition is for; with {@code wholeKey}, as for the key's name. */
+    /**
+     * Returns a change that applies a transition for an HTTP client. Without {@code wholeKey}, the transition must be
+     * valid for each of {@code versions}. With it, the client has named the key and not a version, and the change
+     * selects the versions to which the transition applies.
+     */
     public static Change moveForClient(List<UUID> versions, Transition transition, boolean wholeKey) {
         return new Change(draft -> ClientMoves.move(draft, objects(draft, versions), transition, wholeKey));
     }
@@ -105,8 +121,11 @@ public final class Change {
     }
 
     /**
-     * Adds an unwrapped key, and the public key whose template {@code publicKey} makes of it. {@code unwrapper} gets the template with the
-     * key's name, and the words for approvers.
+     * Returns a change that adds an unwrapped key as a new version.
+     *
+     * @param unwrapper unwraps the key. It gets the template with the key's label and CKA_ID, and a description of the
+     *     change for approvers
+     * @param publicKey returns the template of the public key to store with the unwrapped key, if there is one
      */
     public static Change unwrap(
             Template template,

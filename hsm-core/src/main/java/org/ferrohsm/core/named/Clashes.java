@@ -8,7 +8,10 @@ import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.text.ShellCommand;
 import org.ferrohsm.crypto.object.HsmObject;
 
-/** Describes for the operator the conflicts that earlier releases and PKCS#11 programs can leave under a name. */
+/**
+ * Describes the conflicts under a name for the operator, such as two keys with the same label. PKCS#11 programs and
+ * earlier releases can leave them.
+ */
 public final class Clashes {
     private Clashes() {}
 

@@ -37,14 +37,18 @@ import org.ferrohsm.store.api.ObjectPosition;
 import org.ferrohsm.store.api.StoreReader;
 
 /**
- * The check that a protected key is clean: its token is not {@code compat}, and {@code doctor --keys} has no objection to it. A rule
- * of format 2 takes no other key (docs/spec/policy.md).
+ * Checks that protected keys are clean. A key is clean if its token's profile is not {@code compat} and
+ * {@code doctor --keys} has no objection to it. Under version 2 of the policy, only a clean key can come under a
+ * protecting rule (docs/spec/policy.md).
  */
 public final class CleanKeys {
     private static final int PAGE = 1000;
     private static final int MOST_SHOWN = 4;
 
-    /** No index finds every spelling of a name, so a token with at most this many objects is read whole. */
+    /**
+     * A token with at most this many objects is scanned in full when a new name is checked, because no index finds
+     * every spelling of a name.
+     */
     private static final int FEW_OBJECTS = 200;
 
     private static final String COMPAT =
@@ -57,10 +61,10 @@ public final class CleanKeys {
     private final Planned planned;
     private final Rows rows;
 
-    /** The policy under which keys have been checked before, if any. */
+    /** The policy in force before the change, if any. The keys under its rules have been checked already. */
     private final Optional<PolicyDocument> earlier;
 
-    /** The position of the newest row that was read. */
+    /** The position of the newest row that the scan has read. Rows after it were added since. */
     private long last;
 
     private CleanKeys(NameInspection inspection, Session session, Optional<PolicyDocument> earlier) {
@@ -73,8 +77,9 @@ public final class CleanKeys {
     }
 
     /**
-     * The objections to each key that the policy in force protects, in either format, by the key's name or else its id. A clean key
-     * has none. It needs a user's login, and reads every object.
+     * Returns the objections to each key that the policy in force protects, under either version of the policy. The map
+     * is keyed by the key's name, or by its id if it has no name, and a clean key has an empty list. This needs a
+     * user's login, and reads every object.
      */
     public static Map<String, List<String>> objections(NameGuard guard, Session user) {
         return NameInspection.inForce(guard, user.access())
@@ -85,7 +90,10 @@ public final class CleanKeys {
                 .orElse(Map.of());
     }
 
-    /** Like {@link #objections(NameGuard, Session)}, for one name. Its cost does not grow with the token, so in a large one it can miss an unusual spelling of the name. */
+    /**
+     * Returns the objections to the protected key with this name. Unlike {@link #objections(NameGuard, Session)}, its
+     * cost does not grow with the token, so in a large token it can miss an unusual spelling of the name.
+     */
     public static List<String> objections(NameGuard guard, Session user, String name) {
         return NameInspection.inForce(guard, user.access())
                 .map(inspection -> {
@@ -100,9 +108,10 @@ public final class CleanKeys {
     }
 
     /**
-     * Refuses a policy, with the changes of keys that come with it, if a key that is not clean would come under one of its rules.
+     * Refuses a new policy, together with the key changes that come with it, if a key that is not clean would come
+     * under one of its rules.
      *
-     * @return whether that still holds, for the transaction to ask before it changes a key
+     * @return a test of whether the keys are still clean, which the transaction must run before it changes a key
      */
     public static Predicate<StoreReader> admit(
             NameGuard guard, Session user, PolicyDocument policy, List<KeyChange> changes) {
@@ -114,7 +123,10 @@ public final class CleanKeys {
         return check.admitAll(check.keys(check::arrives));
     }
 
-    /** Like {@link #admit(NameGuard, Session, PolicyDocument, List)}, for a change by name. The file of a whole change is checked as a whole. */
+    /**
+     * Refuses a change by name if it would bring a key that is not clean under a protecting rule. It skips changes with
+     * {@link Authority#CHANGE}, because {@code ferrohsm apply} checks all changes of its file together.
+     */
     static void admit(Draft draft) {
         draft.policy
                 .map(ActivePolicy::policy)
@@ -123,7 +135,13 @@ public final class CleanKeys {
                 .ifPresent(draft.change::dependOn);
     }
 
-    /** Like {@link #admit(NameGuard, Session, PolicyDocument, List)}, for a change under the policy in force. Only one that gives a key other tags reads every object. */
+    /**
+     * Refuses a change under the policy in force if it would bring a key that is not clean under a protecting rule. A
+     * change of such a key's tags makes it read every object. Otherwise it reads them all only for a new name, if the
+     * token is small or the name has an unusual spelling.
+     *
+     * @return a test of whether the keys are still clean, for the transaction to run
+     */
     static Predicate<StoreReader> admit(NameGuard guard, Session session, PolicyDocument policy, Planned planned) {
         if (!policy.takesOnlyCleanKeys()) {
             return tx -> true;
@@ -141,7 +159,10 @@ public final class CleanKeys {
         return tx -> true;
     }
 
-    /** What fails with a conflict, in a transaction, unless the answer of {@code admit} still holds. */
+    /**
+     * Returns a check for a transaction, which throws {@link NamedKeys#conflict} unless the test that {@code admit} has
+     * returned still passes.
+     */
     public static Consumer<StoreReader> requiring(Predicate<StoreReader> stillClean) {
         return tx -> {
             if (!stillClean.test(tx)) {
@@ -150,7 +171,7 @@ public final class CleanKeys {
         };
     }
 
-    /** Refuses a profile in which the keys of this policy could not be clean. */
+    /** Refuses the profile {@code compat} if the policy demands clean keys, because no key is clean in that profile. */
     static void requireProfile(PolicyDocument policy, Profile profile) {
         if (policy.takesOnlyCleanKeys() && profile == Profile.COMPAT) {
             throw Fault.ACTION_PROHIBITED.because("the policy protects keys with approvals, but " + COMPAT);
@@ -169,7 +190,10 @@ public final class CleanKeys {
                 && inspection.policy().protects(GovernedAction.facts(key));
     }
 
-    /** A key in the archive or the trash cannot be used, so it is checked when it comes back. */
+    /**
+     * Returns whether a key newly comes under a rule that demands clean keys. A key in the key archive or the trash
+     * cannot be used, so it is checked only when it comes back.
+     */
     private boolean arrives(HsmObject key) {
         return isProtected(key)
                 && !earlierRules(key).containsAll(inspection.policy().rulesNeedingClean(GovernedAction.facts(key)));
@@ -198,7 +222,7 @@ public final class CleanKeys {
         return keys;
     }
 
-    /** Visits every object as it will be, and returns the position of the newest row. */
+    /** Visits every object as it will be after the change, and returns the position of the newest stored row. */
     private long forEachObject(Consumer<HsmObject> visit) {
         long position = 0;
         List<ObjectPosition> page;
@@ -220,7 +244,8 @@ public final class CleanKeys {
         require(inspectAll(keys));
         TokenKeys sealing = access.keys();
         Findings checked = new Findings(keys);
-        // Reading a large token takes long enough for a program to add an object in between.
+        // The transaction checks again, because reading a large token takes long enough for a program to add an object
+        // meanwhile.
         return tx -> rows.answers().entrySet().stream()
                         .allMatch(answer ->
                                 Rows.positions(tx, sealing, answer.getKey()).equals(answer.getValue()))
@@ -278,7 +303,10 @@ public final class CleanKeys {
                 <= FEW_OBJECTS;
     }
 
-    /** What has gone wrong under a name since it was checked must not prevent its rotation. */
+    /**
+     * Returns whether a version of this name is already under a rule that demands clean keys. The name is then not
+     * checked again as a whole, because a problem that has arisen since must not prevent the key's rotation.
+     */
     private boolean wasChecked(NamedKey key) {
         return key.versions().stream()
                 .map(Version::key)
@@ -297,7 +325,10 @@ public final class CleanKeys {
         }
     }
 
-    /** A client must not learn the labels of keys that it cannot see. */
+    /**
+     * Returns the objections as text, or a general message for a client, which must not learn the labels of keys that
+     * it cannot see.
+     */
     private String detail(List<String> objections) {
         return session.delegation() == null && session.application().caller().remote() == null
                 ? some(objections, "; and ")
@@ -309,7 +340,7 @@ public final class CleanKeys {
                 + (sentences.size() > MOST_SHOWN ? " (and " + (sentences.size() - MOST_SHOWN) + " more)" : "");
     }
 
-    /** The objections to some keys. */
+    /** Collects the objections to a set of keys, by the keys' names. */
     private final class Findings {
         private final Map<String, Set<String>> byName = new TreeMap<>();
         private final Map<ByteBuffer, Set<String>> namesById = new HashMap<>();
@@ -340,7 +371,7 @@ public final class CleanKeys {
             named.objects().forEach(object -> review.concern(object).ifPresent(each -> found.add(each.sentence())));
         }
 
-        /** Notes an object of another name that programs could take for one of the keys. */
+        /** Records the objections to an object of another name that programs could mistake for one of the keys. */
         void inspectNeighbour(HsmObject object) {
             Set<String> concerned = concernedBy(object);
             concerned.remove(title(object));
@@ -350,7 +381,7 @@ public final class CleanKeys {
             }
         }
 
-        /** The keys whose name or CKA_ID an object has. */
+        /** Returns the names of the checked keys whose name, in any spelling, or whose CKA_ID the object has. */
         Set<String> concernedBy(HsmObject object) {
             Set<String> names = new HashSet<>();
             if (object.holdsSecret() || NamedKey.isPart(object)) {

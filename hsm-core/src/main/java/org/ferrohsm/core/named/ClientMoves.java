@@ -14,7 +14,10 @@ import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyState;
 
-/** The changes of state that a client of the HTTP service asks for. They need the same approvals as the commands. */
+/**
+ * Plans the changes of state that a client of the HTTP service requests. They need the same approvals as the
+ * corresponding commands.
+ */
 final class ClientMoves {
     private ClientMoves() {}
 
@@ -55,7 +58,8 @@ final class ClientMoves {
                 new Targets(draft, Target.named(draft.key.name()))
                         .toResume().stream().filter(versions::contains).toList();
             case RESTORE -> trashedLast(versions);
-            // The emergency stop also reaches the versions that need no login, which clients do not see.
+            // Suspension is the emergency stop, so it also covers the versions that need no login, which clients do not
+            // see.
             case SUSPEND ->
                 draft.key.visible().stream()
                         .map(Version::key)
@@ -69,7 +73,10 @@ final class ClientMoves {
         };
     }
 
-    /** A version that went to the trash earlier did so for a reason of its own, and stays there. */
+    /**
+     * Returns the versions that were moved to the trash last, at the same time. A version that was moved there earlier
+     * had a reason of its own, and is not restored with them.
+     */
     private static List<HsmObject> trashedLast(List<HsmObject> versions) {
         List<HsmObject> trashed = versions.stream()
                 .filter(key -> key.ownStatus().state() == KeyState.TRASHED)

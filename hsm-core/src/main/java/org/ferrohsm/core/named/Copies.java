@@ -18,15 +18,19 @@ import org.ferrohsm.core.token.KeyStates;
 import org.ferrohsm.crypto.object.HsmObject;
 
 /**
- * Keeps a change from harming keys that it does not name and show (invariant 4). A key's state is that of its value, which other
- * names may have too.
+ * Keeps a change from harming keys that it neither names nor lists among its effects (invariant 4). A state belongs to
+ * a key's value, so a change of state also affects the copies that have that value under other names.
  */
 final class Copies {
     private static final int MOST_NAMED = 4;
 
     private Copies() {}
 
-    /** Adds the copies to the effects. A standing approval does not cover them, since nobody would see that. */
+    /**
+     * Adds the copies that share a new state to the change's effects. If there are copies and the change is not a
+     * user's, it is refused instead: a permission given in advance does not cover them, because nobody would see the
+     * added effects.
+     */
     static void showOrRefuse(Draft draft) {
         List<Step> steps = draft.steps.stream()
                 .filter(step -> step.valueState().isPresent() && KeyStates.sharesState(step.object()))
@@ -51,7 +55,11 @@ final class Copies {
         }
     }
 
-    /** Tells approvers that a protected key outlasts its destruction under another label. A client must not learn labels. */
+    /**
+     * Adds a remark for approvers if a protected key that is destroyed or moved to the trash has a copy that stays
+     * under another label. It does so only for a user's change, because a client must not learn the labels of other
+     * keys.
+     */
     static void showStaying(Draft draft) {
         draft.policy
                 .map(ActivePolicy::policy)

@@ -29,7 +29,9 @@ import org.ferrohsm.crypto.object.VersionSettings;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.jspecify.annotations.Nullable;
 
-/** A change while it is planned: its effects, and the rows that will carry them out. */
+/**
+ * The working state of a change while it is planned: its effects, and the rows that will be written to carry them out.
+ */
 final class Draft implements AutoCloseable {
     final NamedKeys named;
     final Session session;
@@ -40,60 +42,77 @@ final class Draft implements AutoCloseable {
     final PartLookup parts;
     final Optional<ActivePolicy> policy;
 
-    /** A preview generates nothing and records nothing. */
+    /** Whether the change is only a preview, which generates no key and writes no audit record. */
     final boolean isPreview;
 
-    /** When the states that this change gives begin. It is later than all that the key has, even if the clock has been set back. */
+    /**
+     * The time at which the states that this change sets begin, in milliseconds. It is later than the last change of
+     * state of any version, even if the clock has been set back.
+     */
     final long time;
 
     final List<Step> steps = new ArrayList<>();
 
-    /** The objects whose rules for {@code destroy} must be met. */
+    /** The objects for which the policy's rules for {@code destroy} must be met. */
     final List<HsmObject> disposed = new ArrayList<>();
 
-    /** What approvers agree to besides the steps, such as the kind of key that is added. */
+    /** The data that an approval is bound to besides the steps, such as the kind of key that is added. */
     final Binding terms = Binding.of("ferrohsm key change");
 
-    /** The attributes that only the token sets, such as those of {@link VersionSettings}, for a new version. */
+    /** Extra attributes for a new version that only the token can set, such as those of {@link VersionSettings}. */
     AttributeSet settings = AttributeSet.EMPTY;
 
-    /** The id of the new version, if its label needs that beforehand. */
+    /**
+     * The id that the new version must get, if the caller has chosen it in advance. A KMIP client's key without a Name
+     * has its id in its label.
+     */
     Optional<UUID> newId = Optional.empty();
 
-    /** Whether the states that change were asked for, and do not just follow from a rotation. */
+    /**
+     * Whether a client has explicitly requested the changes of state, as opposed to their following from a rotation.
+     */
     boolean isMove;
 
-    /** Whether a key takes a protected name, or a protected key changes, in a way that the approval of a rotation or a destruction does not cover. */
+    /**
+     * Whether the administration must approve, because a key gets a protected name or a protected key changes in a way
+     * that the approval of a rotation or a destruction does not cover.
+     */
     boolean needsAdministration;
 
-    /** Whether the version that is added is an older one that comes back, and so replaces nothing. */
+    /** Whether the added version is an older one that comes back, and so replaces no version. */
     boolean addsOlder;
 
-    /** Whether it brings lost keys back. The detail of each addition is then its whole clause. */
+    /**
+     * Whether the change recovers lost keys. The {@link Step#detail} of each addition is then its whole clause in the
+     * description.
+     */
     boolean recovers;
 
-    /** What approvers must know of a key that is renamed to a protected name. */
+    /**
+     * The text for approvers about the tags and origin of a key that is renamed to a protected name. It is appended to
+     * the clause for the rename.
+     */
     String remark = "";
 
-    /** What approvers must know beyond the effects, such as the copies of a key. */
+    /** Further remarks for approvers, which follow the effects, such as that a new key is a copy of a protected one. */
     final Set<String> remarks = new LinkedHashSet<>();
 
-    /** The version whose place a new one takes. */
+    /** The version that a new version replaces as the current one. */
     Optional<HsmObject> replaced = Optional.empty();
 
-    /** The use of another key that this change comes of. */
+    /** The lease for the use of another key on which this change depends, namely the unwrapping key. */
     Optional<Lease> use = Optional.empty();
 
     /** The version that the change is mainly about. */
     Optional<UUID> subject = Optional.empty();
 
-    /** The certificate that a key is given, and its issuers. */
+    /** The certificate that the change gives to a key, followed by its issuers. */
     List<X509Certificate> chain = List.of();
 
-    /** Whether issuers that are stored with it get their subjects as labels. */
+    /** Whether the issuers that this change stores get their subjects as labels. */
     boolean namesIssuers;
 
-    /** Known once the change is complete. */
+    /** The effects on protected certificates. This is set only after the rest of the change has been planned. */
     CertificateChanges certificates = new CertificateChanges();
 
     Draft(NamedKeys named, Session session, Authority authority, NamedKey key, String reason, boolean isPreview) {
@@ -114,7 +133,7 @@ final class Draft implements AutoCloseable {
         change.dependOn(key.answers());
     }
 
-    /** Reads another key that the change depends on. */
+    /** Reads another named key, and makes the commit fail if that key changes in the meantime. */
     NamedKey read(String name) {
         NamedKey other = NamedKey.read(session.access(), name);
         change.dependOn(other.answers());
@@ -136,14 +155,17 @@ final class Draft implements AutoCloseable {
         return !steps(actions).isEmpty();
     }
 
-    /** Whether the policy's administration decides on every change of a key. Its flags then do not bind the administration. */
+    /**
+     * Returns whether the administration decides on every change of this key, and this change can have its approval.
+     * Flags such as CKA_MODIFIABLE and CKA_DESTROYABLE then do not prevent the change.
+     */
     boolean isAdministered(HsmObject key) {
         return (authority == Authority.USER || authority == Authority.CHANGE)
                 && policy.filter(active -> LockedParts.isLocked(session, active, key))
                         .isPresent();
     }
 
-    /** Whether a version is destroyed, or leaves the key. */
+    /** Returns whether the change destroys a version, or moves it to another name. */
     boolean removes(Version version) {
         return removes(version, key);
     }
@@ -159,12 +181,17 @@ final class Draft implements AutoCloseable {
                 session.access().token(), Gate.requester(session), action, operation, object, description);
     }
 
-    /** The requester whom the policy sees when this client fetches a key, whoever makes the change. */
+    /**
+     * Returns the requester that the policy sees when this client fetches a key, regardless of who makes the change.
+     */
     RequesterId requesterOf(String client) {
         return StoredClients.requester(named.governance(), session.access().token(), client);
     }
 
-    /** Records a refusal, and returns it to be thrown. A job reports what it skips itself. */
+    /**
+     * Writes the audit record of a refusal, and returns the exception for the caller to throw. It writes none for a
+     * preview, or for a job, which reports the keys that it skips by itself.
+     */
     HsmException refuse(AuditAction action, HsmObject object, HsmException refusal) {
         return isPreview || authority == Authority.JOB
                 ? refusal

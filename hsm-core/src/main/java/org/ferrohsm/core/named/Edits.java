@@ -25,23 +25,24 @@ import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.VersionId;
 
-/** Changes labels and tags. Both decide which rules and clients a key has. */
+/** Plans changes of labels and tags. Both determine which rules apply to a key, and which clients can use it. */
 final class Edits {
     private Edits() {}
 
     static void edit(Draft draft, NamedChange edit) {
         Targets targets = new Targets(draft, edit.target());
         List<HsmObject> all = draft.key.versions().stream().map(Version::key).toList();
-        // Unrelated keys under one label are not versions of each other, so the caller must choose.
+        // Unrelated keys under one label are not versions of each other, so the caller must choose one of them.
         List<HsmObject> named = (targets.isWholeKey() && !draft.key.isAmbiguous()) ? all : List.of(targets.visible());
         HsmObject newest = named.get(named.size() - 1);
         draft.subject = Optional.of(newest.id());
         boolean isCurrent = draft.key.current().map(Version::id).equals(Optional.of(newest.id()));
-        // To a KMIP client, the destroyed keys that had its Name are no versions of this one.
+        // A KMIP client does not regard the destroyed keys that had the same KMIP Name as versions of this key. They
+        // stay in the trash under the old name.
         boolean leavesTrash = all.size() > 1
                 && isClientsTrash(draft, all.stream().filter(key -> !key.id().equals(newest.id())), newest);
         boolean whole = targets.isWholeKey() || (isCurrent && !leavesTrash);
-        // Java names an older version by its label, which is no new name.
+        // Java's key store passes an older version's present label, such as NAME@1. That is not a rename.
         Optional<String> name =
                 edit.label().filter(label -> !label.equals(whole ? draft.key.name() : Version.labelOf(named.get(0))));
         edit.tags().ifPresent(tags -> retag(draft, named, tags));
@@ -133,14 +134,20 @@ final class Edits {
         }
     }
 
-    /** Whether a KMIP client changes {@code own}, and has destroyed all these keys. */
+    /**
+     * Returns whether the change is a KMIP client's, and all of {@code keys} are in the trash and belong to the same
+     * client as {@code own}.
+     */
     private static boolean isClientsTrash(Draft draft, Stream<HsmObject> keys, HsmObject own) {
         return draft.authority == Authority.KMIP
                 && keys.allMatch(key -> key.ownStatus().state() == KeyState.TRASHED
                         && KmipKey.client(key.attributes()).equals(KmipKey.client(own.attributes())));
     }
 
-    /** Whether a program has just put this key beside the current version, under the same label and without a number. */
+    /**
+     * Returns whether a program has just stored this key beside the current version, under the same label and without a
+     * version number.
+     */
     private static boolean isNewVersion(NamedKey key, HsmObject object) {
         List<Version> claimants = key.claimants();
         return claimants.size() == 2
@@ -152,7 +159,10 @@ final class Edits {
                 && VersionId.of(object.attributes()).created().isEmpty();
     }
 
-    /** Gives a newcomer the label that it shares. The other key is destroyed only if the caller says so. */
+    /**
+     * Makes a key that shares the plain label with the current version the new current version. The other key is
+     * destroyed only if {@code replacing} is true, and is otherwise kept as an older version.
+     */
     private static void takeOver(Draft draft, HsmObject newVersion, boolean replacing) {
         requireModifiable(newVersion);
         HsmObject other = draft.key.claimants().stream()
@@ -200,7 +210,10 @@ final class Edits {
         }
     }
 
-    /** Like C_SetAttributeValue, a user's rename cannot take a key away from a rule. */
+    /**
+     * Refuses a rename by a user or a KMIP client that would exempt the key from a policy rule, as C_SetAttributeValue
+     * does. A change that also sets tags is not checked, because the administration approves it.
+     */
     static void requireSameRules(Draft draft, HsmObject object, AttributeSet after) {
         if ((draft.authority == Authority.USER || draft.authority == Authority.KMIP)
                 && !draft.has(Action.RETAG)
@@ -219,11 +232,11 @@ final class Edits {
         PolicyDocument policy = draft.policy.get().policy();
         KeyFacts was = GovernedAction.facts(object);
         KeyFacts becomes = GovernedAction.facts(object.seenAs(after));
-        // A rule for "fetch" takes the place of others, so gaining one exempts a held key too.
+        // A rule for "fetch" overrides other rules, so a held key that newly comes under one is exempted too.
         boolean gainsFetch = KmipKey.isHeld(after)
                 && policy.covers(GovernedOperation.FETCH, becomes)
                 && !policy.covers(GovernedOperation.FETCH, was);
-        // Where the default is to deny, any new rule allows something.
+        // If the policy denies by default, any rule that a KMIP client's key newly comes under allows something more.
         boolean gainsRights = KmipKey.is(after)
                 && !policy.allowsByDefault()
                 && !policy.rulesFor(was).containsAll(policy.rulesFor(becomes));

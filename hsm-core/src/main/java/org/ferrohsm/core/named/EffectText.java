@@ -21,9 +21,12 @@ import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KmipKey;
 
-/** The effects of a change in words. The question, the request, the audit record and the answer all have this text. */
+/**
+ * Describes the effects of a change in words. The confirmation prompt, the approval request, the audit record and the
+ * result all use this text.
+ */
 final class EffectText {
-    /** A request must fit on an approver's screen. */
+    /** The most clauses, and the most remarks, that are written out. A request must fit on an approver's screen. */
     private static final int MOST_CLAUSES = 8;
 
     private static final int MOST_RANGES = 8;
@@ -32,7 +35,9 @@ final class EffectText {
     private final Draft draft;
     private final long added;
 
-    /** Whether a new version replaces others, which is said once and not in each clause. */
+    /**
+     * Whether a new version retires older ones. The text then says "rotate" once at its start, and not in each clause.
+     */
     private final boolean isRotation;
 
     private EffectText(Draft draft) {
@@ -44,7 +49,7 @@ final class EffectText {
         this.isRotation = added > 0 && draft.steps(Action.RETIRE).stream().anyMatch(this::makesWay);
     }
 
-    /** Whether a step is what a new version means for an older one of the same key. */
+    /** Returns whether a step retires or relabels an older version because the same key gets a new version. */
     private boolean makesWay(Step step) {
         return added > 0
                 && !draft.recovers
@@ -54,7 +59,10 @@ final class EffectText {
                 && step.name().equals(draft.key.name());
     }
 
-    /** The relabelling of the only version that a rotation retires, which shares that clause. */
+    /**
+     * Returns the step that relabels the retired version, if a rotation affects only that one older version. The
+     * relabelling is then described in the same clause as the retirement.
+     */
     private Optional<Step> relabellingOfRetired() {
         List<Step> both = draft.steps.stream().filter(this::makesWay).toList();
         return both.size() == 2
@@ -65,7 +73,7 @@ final class EffectText {
 
     static String of(Draft draft) {
         EffectText text = new EffectText(draft);
-        // No recovered key may be among those that are only counted.
+        // Each recovered key gets a clause of its own. It must never be hidden in "and N more changes".
         List<Step> recovered = draft.recovers ? draft.steps(Action.ADD) : List.of();
         Optional<Step> merged = text.relabellingOfRetired();
         Map<List<Object>, List<Step>> groups = draft.steps.stream()
@@ -87,13 +95,16 @@ final class EffectText {
                 + (draft.remarks.size() > MOST_CLAUSES ? "; and more remarks, which are NOT SHOWN" : "");
     }
 
-    /** What is known of a new version before its value is. */
+    /** Describes the addition of a version whose value is not known yet, as before it is unwrapped. */
     static String ofAddition(Draft draft, long number) {
         return "add " + (number == 1 ? "" : "version " + number + " of ") + "the key " + quoted(draft.key.name())
                 + (draft.replaced.isPresent() ? ", in place of its current version" : "");
     }
 
-    /** A server would notice it only at its next start. */
+    /**
+     * Returns a warning if a new label or new tags may keep a KMIP client from fetching its held key, and otherwise the
+     * empty string. A server that uses the key would notice the loss only at its next start.
+     */
     private String takenFromClient() {
         return draft.steps(Action.RENAME, Action.RETAG).stream()
                 .filter(step -> draft.authority != Authority.KMIP
@@ -112,7 +123,11 @@ final class EffectText {
                         .filter(text -> step.action == Action.RENAME));
     }
 
-    /** A KMIP client remembers one version, so a change to another may not have the effect that the operator expects. */
+    /**
+     * Returns a warning if a KMIP client still uses a version that this change leaves alone, and otherwise the empty
+     * string. The client remembers one version, so a change to another may not have the effect that the operator
+     * expects.
+     */
     private String keptByClient() {
         if (!draft.has(Action.ADD, Action.RETIRE, Action.COMPROMISE, Action.RESTORE)
                 || draft.recovers
@@ -130,7 +145,10 @@ final class EffectText {
                 .orElse("");
     }
 
-    /** Steps that differ only in their version share a clause. */
+    /**
+     * Returns the value by which steps are grouped into clauses. Steps that differ only in their version share a
+     * clause.
+     */
     private static List<Object> group(Step step) {
         if (step.key == null) {
             return List.of(step.action, "copies");
@@ -177,7 +195,7 @@ final class EffectText {
             case UNCERTIFY -> "remove the certificate of " + what;
             default -> first.action.name().toLowerCase(Locale.ROOT) + " " + what;
         };
-        // Parts matter to the reader where they can be lost.
+        // Mention the public key and certificates only where they can be lost.
         String with =
                 Set.of(Action.DESTROY, Action.TRASH).contains(first.action) ? kinds(steps, step -> step.parts) : "";
         String without = kinds(steps, step -> step.staying);
@@ -187,7 +205,10 @@ final class EffectText {
                 + (without.isEmpty() ? "" : ", but leave " + their + "protected " + without);
     }
 
-    /** A tag cannot recall a value that has left. */
+    /**
+     * Returns a remark that a KMIP client can fetch this key, if it is a held key. Approvers must know that, because a
+     * tag cannot take back a value that has left the token.
+     */
     private static String holder(HsmObject key) {
         return KmipKey.isHeld(key.attributes())
                 ? " (the client " + KmipKey.client(key.attributes()) + " can fetch its value)"

@@ -18,8 +18,10 @@ import org.ferrohsm.crypto.object.KeyStatus;
 import org.ferrohsm.crypto.object.VersionId;
 
 /**
- * The correction of the trash and the archive when a token's time is set back: a stay that began in the future begins now, so none is cut
- * short. Objects cannot be read within the transaction, so this is prepared before it.
+ * Corrects the times at which objects entered the trash or the key archive, when a token's time is set back. A time
+ * that now lies in the future becomes the present, so that no retention period is cut short.
+ *
+ * <p>Objects cannot be read inside the transaction, so the constructor prepares the change beforehand.
  */
 public final class HiddenTimes implements AutoCloseable {
     private final KeyChange change;
@@ -40,7 +42,8 @@ public final class HiddenTimes implements AutoCloseable {
                 }
             }
         }
-        // Versions with one time were hidden together, and come back together.
+        // Keep equal times equal and different times different: versions with the same time were hidden together, and
+        // are restored together.
         long since = now;
         for (List<HsmObject> together : byTime.values()) {
             for (HsmObject object : together) {

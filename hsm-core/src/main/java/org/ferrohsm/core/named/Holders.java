@@ -18,15 +18,19 @@ import org.ferrohsm.store.api.ObjectPosition;
 import org.ferrohsm.store.api.StoreReader;
 
 /**
- * The stored keys that have a label, a name or a CKA_ID, hidden ones too, whoever asks. Only their attributes can be used.
+ * The stored keys that have a given label, name or CKA_ID. They include hidden keys, and keys that the caller may not
+ * see. The objects have only their attributes, and no secrets.
  *
- * @param hasUnread whether there are private ones, which cannot be opened without a login
+ * @param hasUnread whether private objects match too, which cannot be opened without a login
  */
 record Holders(List<HsmObject> objects, boolean hasUnread) {
-    /** Nothing can be put before a protected key, so the oldest rows tell enough. A key that already has more before it is not clean. */
+    /**
+     * The number of rows that a lookup reads, oldest first. That is enough, because no object that is stored later can
+     * precede a protected key. A key that already has so many older matches is not clean.
+     */
     private static final int OLDEST = 16;
 
-    /** Looks them up in a transaction, as a change would leave them. */
+    /** Looks up such keys inside a transaction, as they would be after a planned change. */
     record Finder(StoreReader tx, TokenKeys keys, ObjectRows objectRows, Planned planned) {
         Holders secrets(Template... wanted) {
             return find(List.of(Cko.CKO_PRIVATE_KEY, Cko.CKO_SECRET_KEY), wanted);

@@ -28,10 +28,11 @@ import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.crypto.object.PolicyTags;
 
 /**
- * The history, from the store's log, of a key that is gone.
+ * The history of a key that the token no longer has, as the store's audit log tells it.
  *
- * @param changes the records that made, changed and destroyed it, oldest first
- * @param blindUntil the time before which the log knows nothing, because of a restore or of pruning; 0 if it is complete
+ * @param changes the records that created, changed and destroyed the key, oldest first
+ * @param blindUntil the time before which the log has no records, because of a restore or of pruning; 0 if the log is
+ *     complete
  */
 record KeyHistory(List<AuditRecord> changes, long blindUntil) {
     private static final int PAGE = 256;
@@ -70,19 +71,25 @@ record KeyHistory(List<AuditRecord> changes, long blindUntil) {
         return new KeyHistory(List.copyOf(changes.values()), blindUntil);
     }
 
-    /** Only a change of the token's objects has a state root. Anybody can cause a refusal that names an id. */
+    /**
+     * Returns whether an event is a successful change of this key. Only a change of the token's objects has a state
+     * root. The test matters because anybody can cause a refusal that names any id.
+     */
     private static boolean isChange(AuditEvent event, UUID key) {
         return key.equals(event.object())
                 && event.stateRoot() != null
                 && event.result().equals(AuditEvent.OK);
     }
 
-    /** Whether the store has had the key, or may have had it before its log begins. */
+    /**
+     * Returns whether the log shows that the store has had the key, or the key is older than the log and so may have
+     * been there.
+     */
     boolean admits(UUID key) {
         return !changes.isEmpty() || Identities.created(key).orElse(0L) < blindUntil;
     }
 
-    /** The last version of its row; 0 if the log does not tell. */
+    /** Returns the last version of the key's row that the log mentions, or 0 if it mentions none. */
     long version() {
         return changes.stream()
                 .mapToLong(record -> Objects.requireNonNullElse(record.event().objectVersion(), 0L))
@@ -94,7 +101,7 @@ record KeyHistory(List<AuditRecord> changes, long blindUntil) {
         return changes.stream().filter(record -> record.event().is(action)).reduce((older, newer) -> newer);
     }
 
-    /** The attributes of an older row, with what the log says of later changes. */
+    /** Returns the attributes of an older row of the key, updated with the later changes that the log records. */
     AttributeSet updated(AttributeSet row, long version) {
         AttributeSet key = row;
         for (AuditRecord record : changes) {
@@ -108,7 +115,8 @@ record KeyHistory(List<AuditRecord> changes, long blindUntil) {
             if (event.is(AuditAction.KEY_STATE) && KmipKey.is(key)) {
                 key = moved(key, record);
             }
-            // A program's record does not say which attributes it has changed.
+            // The record of a PKCS#11 call does not say which attributes changed. Assume that the key was made
+            // sensitive and unextractable.
             if (event.is(AuditAction.OBJECT_CHANGE)
                     && event.text("change").isEmpty()
                     && Objects.requireNonNullElse(event.objectVersion(), 0L) > version) {
@@ -121,7 +129,10 @@ record KeyHistory(List<AuditRecord> changes, long blindUntil) {
         return key;
     }
 
-    /** The state of every other key outlasts it in the binding of its value. */
+    /**
+     * Applies the change of state in an audit record to a KMIP client's key. Other keys do not need this: their state
+     * is also kept in the binding of their value ({@code KeyBindings}), which outlasts the key.
+     */
     private static AttributeSet moved(AttributeSet key, AuditRecord record) {
         String to = record.event().text("to").orElse("");
         return Stream.of(KeyState.values())

@@ -37,14 +37,20 @@ import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.store.api.IndexColumn;
 import org.ferrohsm.store.api.ObjectPosition;
 
-/** Finds keys without their names, and says what state they are in. */
+/** Lists keys, finds them by value or by public key instead of by name, and tells their state. */
 public record KeyLookup(NamedKeys named, Session session) {
     private static final int PAGE = 256;
 
-    /** Some keys, what finds their parts, and where to continue. */
+    /**
+     * One page of a listing: its keys, a lookup for their public keys and certificates, and the position of the next
+     * page.
+     */
     public record Listed(List<NamedKey> keys, PartLookup parts, Optional<Long> next) {}
 
-    /** A key is listed where its oldest object is. */
+    /**
+     * Returns the page of keys after the position {@code from}. Each key appears on the page that has its oldest
+     * object.
+     */
     public Listed list(long from) {
         TokenAccess access = session.access();
         List<ObjectPosition> page =
@@ -85,7 +91,10 @@ public record KeyLookup(NamedKeys named, Session session) {
                         : Optional.of(page.get(PAGE - 1).position()));
     }
 
-    /** A text that changes whenever a stored object does, the login, or the names that a remote client sees. */
+    /**
+     * Returns a digest that changes whenever a listing could: when a stored object changes, the login changes, or a
+     * remote client may see other names.
+     */
     public String stamp() {
         TokenAccess access = session.access();
         byte[] objects = access.store().read(tx -> StateRoot.stamp(tx, access.token()));
@@ -98,14 +107,20 @@ public record KeyLookup(NamedKeys named, Session session) {
         return HexFormat.of().formatHex(HostJce.sha256().digest(fields));
     }
 
-    /** A label that is not UTF-8 is no name, so each object that has it stands alone. */
+    /**
+     * Returns whether an object's label is valid UTF-8. Any other label is not a name, so each object that has it is
+     * listed by itself.
+     */
     private static boolean isText(HsmObject object) {
         return Arrays.equals(
                 Version.labelOf(object).getBytes(StandardCharsets.UTF_8),
                 object.attributes().bytes(Cka.CKA_LABEL));
     }
 
-    /** Spares reading a key with many versions again for every page that has some. */
+    /**
+     * Returns whether an earlier page has already listed the key of this older version. This avoids reading a key with
+     * many versions again for every page that has some of them.
+     */
     private boolean wasListed(HsmObject object, long from) {
         if (!object.attributes().contains(VersionId.FAMILY)) {
             return false;
@@ -127,7 +142,7 @@ public record KeyLookup(NamedKeys named, Session session) {
                 : ValueIndex.open(access, row.id()).filter(access.confinement()::sees);
     }
 
-    /** For each template of C_CreateObject, the stored keys or certificates with the same value. */
+    /** Returns, for each template of C_CreateObject, the stored keys or certificates that have the same value. */
     public List<List<HsmObject>> locate(List<Template> templates) {
         NamedKeys.requireUser(session);
         if (templates.size() > NamedKeyOperations.MAX_LOCATED) {
@@ -156,7 +171,10 @@ public record KeyLookup(NamedKeys named, Session session) {
         }
     }
 
-    /** A lookup leaves no record, so it must not confirm a guess of a held password. */
+    /**
+     * Leaves out held keys that may be a KMIP client's password. A lookup leaves no audit record, so it must not
+     * confirm a guess.
+     */
     private static List<HsmObject> withoutPasswords(List<HsmObject> objects) {
         return objects.stream()
                 .filter(object -> !KmipKey.mayBePassword(object.attributes()))
@@ -167,7 +185,10 @@ public record KeyLookup(NamedKeys named, Session session) {
         return object.holdsSecret() || NamedKey.isPart(object);
     }
 
-    /** What the token would refuse, it cannot have. */
+    /**
+     * Builds an object from a template without storing it. Returns empty if the token would refuse the template,
+     * because the token then cannot have such an object.
+     */
     private Optional<HsmObject> build(Template template) {
         try {
             return Optional.of(named.objects().build(session, template));
@@ -183,7 +204,7 @@ public record KeyLookup(NamedKeys named, Session session) {
         return seen(named.index().withPublicKey(session.access(), PublicKeyBits.of(publicKeyInfo)));
     }
 
-    /** The private keys with this SubjectPublicKeyInfo, even those that the session cannot use. */
+    /** Returns the private keys with this SubjectPublicKeyInfo, including those that the session may not use. */
     public List<HsmObject> privateKeys(byte[] publicKeyInfo) {
         return named.index().withPublicKey(session.access(), PublicKeyBits.of(publicKeyInfo)).stream()
                 .filter(each -> each.objectClass() == Cko.CKO_PRIVATE_KEY)
@@ -194,14 +215,17 @@ public record KeyLookup(NamedKeys named, Session session) {
         return objects.stream().filter(session.access().confinement()::sees).toList();
     }
 
-    /** The key's state, including the effect of its dates. */
+    /** Returns the key's state, taking its start and end dates into account. */
     public KeyState state(HsmObject key) {
         TokenAccess access = session.access();
         return StateRules.withDates(
                 named.states().of(access.token(), key).state(), access.rules(), key.attributes(), named.clock());
     }
 
-    /** Creates a session object that verifies for a private key whose public key is not stored. */
+    /**
+     * Creates a public key as a session object, and returns its handle. It verifies the signatures of a private key
+     * whose public key is not stored.
+     */
     public long temporaryVerifier(HsmObject key) {
         byte[] info = key.attributes().bytes(Cka.CKA_PUBLIC_KEY_INFO);
         if (key.objectClass() != Cko.CKO_PRIVATE_KEY

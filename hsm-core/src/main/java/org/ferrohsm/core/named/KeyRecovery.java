@@ -47,9 +47,10 @@ import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.entry.EntryKind;
 
 /**
- * Lists and recovers the keys that a source has and a user's token lacks (docs/spec/recovery.md).
+ * Lists and recovers the keys that a source, such as a backup or an old store, has and a user's token lacks
+ * (docs/spec/recovery.md).
  *
- * @param revocations says when and why a certificate was revoked
+ * @param revocations returns when and why a certificate was revoked, or empty if it was not
  */
 public record KeyRecovery(
         NamedKeys named,
@@ -60,7 +61,10 @@ public record KeyRecovery(
         Function<X509Certificate, Optional<String>> revocations) {
     private static final int PAGE = 256;
 
-    /** What one request says at most. Approvers must be able to read it. */
+    /**
+     * The longest description of one request, in bytes, so that approvers can read it. Names that do not fit are left
+     * for another request.
+     */
     private static final int LONGEST_TEXT = 20_000;
 
     private static final int MOST_VERSIONS = 16;
@@ -118,7 +122,7 @@ public record KeyRecovery(
         Map<UUID, HsmObject> found = new LinkedHashMap<>();
         List<Draft> drafts = new ArrayList<>();
         try {
-            // Of several certificates, the last counts.
+            // Sort the objects oldest first, because the last of a key's certificates is its current one.
             source.objects().stream()
                     .sorted(Comparator.comparingLong(
                             row -> Identities.created(row.id()).orElse(0L)))
@@ -162,7 +166,10 @@ public record KeyRecovery(
         return new Recovered(ids, text);
     }
 
-    /** Each is planned without the other, so they must not change one object, or store the same issuer or public key. */
+    /**
+     * Returns whether two changes cannot be committed together. Each is planned without knowledge of the other, so they
+     * must not change the same object, or both store the same issuer or public key.
+     */
     private static boolean interfere(KeyChange one, KeyChange other) {
         return one.overlaps(other)
                 || one.inserted().stream()
@@ -171,7 +178,10 @@ public record KeyRecovery(
                                 other.inserted().stream().anyMatch(each -> ValueIndex.haveSameValue(part, each)));
     }
 
-    /** The versions of each name, lowest number first. A key without a name stands alone. */
+    /**
+     * Groups the chosen keys by name, with the versions of each name in ascending order. A key without a name forms a
+     * group of its own.
+     */
     private List<List<LostKey>> byName(Choice choice, Map<UUID, HsmObject> found) {
         Map<Object, List<LostKey>> names = new LinkedHashMap<>();
         for (UUID id : new LinkedHashSet<>(choice.keys())) {
@@ -257,7 +267,10 @@ public record KeyRecovery(
         return source.entries().read(tx -> bindings.of(tx, token(), key));
     }
 
-    /** Binds an approval to an object's attributes and value. It is keyed, so readers of the request cannot test guesses. */
+    /**
+     * Returns a digest that binds an approval to an object's attributes and value. The digest is keyed, so that readers
+     * of the request cannot test guesses of the value.
+     */
     byte[] fingerprint(HsmObject object) {
         Template.Builder attributes = Template.builder();
         object.attributes().asMap().forEach(attributes::put);
@@ -268,7 +281,11 @@ public record KeyRecovery(
         return PrivateRows.fingerprint(session.access().keys(), all.bytes()).getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** Writes what only the source knows of a key that comes back. Nothing that the store has is replaced. */
+    /**
+     * Copies from the source the entries that belong to a recovered key: the binding of its value, its OpenPGP
+     * certificate and its count of encryptions. Nothing that the store already has is replaced. It also removes the
+     * entry that marks the key as destroyed.
+     */
     void carryOver(StoreWriter tx, HsmObject key) {
         DestroyedKeys.forget(tx, token(), key.id());
         bindings.addEarlier(tx, token(), key, bindingInSource(key));

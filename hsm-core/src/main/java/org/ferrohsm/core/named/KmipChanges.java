@@ -26,11 +26,14 @@ import org.ferrohsm.crypto.object.KeyStatus;
 import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.store.api.StoreWriter;
 
-/** The changes that a KMIP client makes to its own keys, with {@link Authority#KMIP}. */
+/** The changes that a KMIP client makes to its own keys. They are applied with {@link Authority#KMIP}. */
 public final class KmipChanges {
     private KmipChanges() {}
 
-    /** Generates or stores a planned key with this id. {@code marks} are those of {@link KmipKey}. */
+    /**
+     * Returns a change that generates or registers a key with this id, in the state planned. {@code marks} are the
+     * attributes of {@link KmipKey} that mark it as the client's.
+     */
     public static Change add(NamedChange addition, UUID id, AttributeSet marks) {
         return new Change(draft -> {
             if (KmipKey.isHeld(marks)) {
@@ -50,7 +53,10 @@ public final class KmipChanges {
         });
     }
 
-    /** Why the policy would deny a held key with these attributes to its client. */
+    /**
+     * Returns why the policy would not let a KMIP client fetch its held key if the key had these attributes. Returns
+     * empty if it would, or if the key is not a held key.
+     */
     static Optional<String> fetchDenial(Draft draft, AttributeSet key, Instant now) {
         return draft.policy
                 .filter(active -> KmipKey.isHeld(key))
@@ -62,7 +68,10 @@ public final class KmipChanges {
                         now));
     }
 
-    /** The client would encrypt its data with the key, and miss it only at its next start. */
+    /**
+     * Refuses a held key that the policy would not let its client fetch. Otherwise the client would encrypt its data
+     * with the key, and find out only at its next start that it cannot get the key back.
+     */
     private static void requireFetchable(Draft draft, HsmObject key, AttributeSet after) {
         fetchDenial(draft, after, draft.named.clock().instant()).ifPresent(reason -> {
             throw draft.refuse(
@@ -73,12 +82,15 @@ public final class KmipChanges {
         });
     }
 
-    /** Does nothing to a key that already has the state, so that a client can retry. */
+    /**
+     * Returns a change that gives a key the wanted KMIP state. It does nothing if the key already has that state, so
+     * that a client can retry.
+     */
     public static Change move(UUID id, State wanted) {
         return new Change(draft -> {
             HsmObject key = draft.key.object(id).orElseThrow(NamedKeys::conflict);
             KeyState state = draft.change.state(key);
-            // Any other state would end an emergency stop, or let the key out of the archive.
+            // Refuse, because any new state would end an emergency stop, or take the key out of the key archive.
             if (state == KeyState.ARCHIVED || state == KeyState.SUSPENDED) {
                 throw draft.refuse(
                         AuditAction.KEY_STATE,
@@ -113,7 +125,7 @@ public final class KmipChanges {
         };
     }
 
-    /** A state as KMIP shows it. */
+    /** Returns the KMIP state that corresponds to a key's state. */
     public static State stateOf(KeyState state) {
         return switch (state) {
             case PLANNED -> State.PRE_ACTIVE;
@@ -129,9 +141,10 @@ public final class KmipChanges {
     }
 
     /**
-     * Replaces {@link KmipKey#DETAILS}, and renames the key if there is a {@code label} and this is its current version.
+     * Returns a change that replaces the key's {@link KmipKey#DETAILS}. It also renames the key, if {@code label} is
+     * present and {@code key} is the current version.
      *
-     * @param indexing runs in the change's transaction
+     * @param indexing further writes, which run in the change's transaction
      */
     public static Change annotate(
             HsmObject key, byte[] details, Optional<String> label, Consumer<StoreWriter> indexing) {
@@ -145,7 +158,7 @@ public final class KmipChanges {
             draft.change.put(key, KmipKey.DETAILS, AttributeValue.of(details));
             draft.add(Action.ANNOTATE, draft.key, key, "");
             draft.change.alsoWrite(indexing);
-            // An older version keeps its place among the others.
+            // An older version is not renamed, so that it stays with the other versions of its name.
             label.filter(name -> draft.key.current().map(Version::id).equals(Optional.of(key.id())))
                     .ifPresent(name -> Edits.edit(draft, NamedChange.rename(Target.object(key.id()), name)));
             if (draft.has(Action.RENAME)) {

@@ -8,13 +8,16 @@ import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.crypto.object.HsmObject;
 
-/** The Names that KMIP clients give their keys. A client finds a key by its Name, so a key that comes back must not get one that is in use. */
+/**
+ * Reads and removes the Name attributes that KMIP clients give their keys. A client finds a key by its Name, so a key
+ * that is restored or recovered must not bring back a Name that is in use.
+ */
 public interface KmipNames {
-    /** Empty unless a KMIP client has named the key. */
+    /** Returns the key's KMIP Name, or empty if no KMIP client has named it. */
     Optional<String> of(AttributeSet key);
 
     AttributeSet withoutName(AttributeSet key);
 
-    /** The client's keys with this Name, except those in the trash. */
+    /** Returns the client's keys that have this Name, except those in the trash. */
     List<HsmObject> holders(TokenAccess access, String client, String name);
 }

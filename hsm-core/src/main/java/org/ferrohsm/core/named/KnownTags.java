@@ -11,8 +11,8 @@ import org.ferrohsm.core.text.Spelling;
 import org.ferrohsm.crypto.object.PolicyTags;
 
 /**
- * The check that a key gets only tags that the policy mentions. A key with another tag can do nothing, and only the quorum can mend
- * that.
+ * Checks that a key gets only tags that the policy mentions. A key with any other tag cannot be used at all, and
+ * correcting its tags needs the administration's approval.
  */
 public final class KnownTags {
     private static final int MOST_TYPOS = 2;
@@ -25,7 +25,7 @@ public final class KnownTags {
         }
     }
 
-    /** Refuses a tag that the policy does not mention, and suggests the nearest. */
+    /** Refuses a tag that the policy does not mention, and suggests the known tag with the most similar spelling. */
     public static void require(PolicyDocument policy, Collection<String> tags) {
         Set<String> known = policy.tags();
         for (String tag : tags) {

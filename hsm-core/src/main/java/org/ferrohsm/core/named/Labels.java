@@ -14,8 +14,8 @@ import org.ferrohsm.crypto.object.KeyStatus;
 import org.ferrohsm.crypto.object.VersionId;
 
 /**
- * Assigns the labels of versions: only the newest has the plain label (invariant 2). The others are {@code NAME@N}, and none takes
- * its place.
+ * Assigns the labels of versions (invariant 2). Only the newest version has the plain label {@code NAME}, and the
+ * others have {@code NAME@N}. No older version becomes current when the newest is removed.
  */
 final class Labels {
     private final Draft draft;
@@ -27,7 +27,7 @@ final class Labels {
         this.key = key;
     }
 
-    /** Relabels the versions that the change would leave under a label that is not theirs. */
+    /** Gives the label {@code NAME@N} to each version that must not have the plain label after the change. */
     static void stepBack(Draft draft) {
         Labels labels = new Labels(draft, draft.key);
         if (draft.addsOlder) {
@@ -45,7 +45,10 @@ final class Labels {
         }
     }
 
-    /** Takes a key's plain label from all but the stored key that becomes its newest version. */
+    /**
+     * Takes the plain label from every version of a key except {@code newest}, a stored key that becomes the newest
+     * version.
+     */
     static void makeWay(Draft draft, NamedKey key, HsmObject newest) {
         new Labels(draft, key)
                 .allBut(key.versions().stream()
@@ -53,7 +56,10 @@ final class Labels {
                         .findFirst());
     }
 
-    /** Mends the clashes that earlier releases and PKCS#11 programs leave. */
+    /**
+     * Resolves the clashes of labels that PKCS#11 programs and earlier releases can leave, for
+     * {@code ferrohsm key repair}.
+     */
     static void repair(Draft draft) {
         NamedKey key = draft.key;
         List<Version> rivals = key.claimants().isEmpty()
@@ -61,7 +67,7 @@ final class Labels {
                         .filter(version -> !version.isReplaced())
                         .toList()
                 : key.claimants();
-        // Of two keys with the highest number, nothing says which is meant.
+        // If two keys have the highest number, neither keeps the plain label, because nothing says which one is meant.
         Optional<Version> keeper = rivals.stream()
                 .reduce((older, newer) -> newer)
                 .filter(newest -> rivals.stream()
@@ -94,7 +100,10 @@ final class Labels {
         }
     }
 
-    /** Where versions share the plain label, the next one would become current when the newest goes. */
+    /**
+     * Relabels the other versions that have the plain label, if the change removes or hides the current version.
+     * Otherwise the next of them would become current.
+     */
     private void afterRemoval() {
         key.current()
                 .filter(current -> draft.removes(current)
@@ -108,7 +117,10 @@ final class Labels {
         return VersionId.of(draft.change.after(version.key())).number() != version.number();
     }
 
-    /** A version that comes back must not hide a key that was added in the meantime. */
+    /**
+     * Decides which version keeps the plain label when one returns with it from the key archive or the trash. The
+     * returning version must not displace a key that was added in the meantime.
+     */
     private void afterReturn(Version returned) {
         if (!returned.label().equals(key.name())) {
             return;
@@ -121,7 +133,10 @@ final class Labels {
         (isNewest ? key.claimants() : List.of(returned)).forEach(this::replace);
     }
 
-    /** A key that cannot be relabelled is marked instead. */
+    /**
+     * Makes a version an older one by relabelling it. If its CKA_MODIFIABLE is false, it keeps its label and is marked
+     * as replaced with CKA_FERROHSM_HIGHEST instead.
+     */
     private void replace(Version version) {
         relabel(version);
         if (!version.isModifiable() && !draft.removes(version)) {
@@ -139,7 +154,10 @@ final class Labels {
         draft.add(Action.RELABEL, key, version.key(), label);
     }
 
-    /** The label of an older version that comes back. */
+    /**
+     * Returns a free label for an older version that comes back: {@code NAME@N}, or {@code NAME@N-2} and so on if that
+     * is taken.
+     */
     static String ofOlder(Draft draft, long number) {
         return new Labels(draft, draft.key).freeLabel(number);
     }
@@ -153,7 +171,10 @@ final class Labels {
         return label;
     }
 
-    /** The versions of a protected name take their labels from whatever else has them. */
+    /**
+     * Returns whether a label is unavailable for an older version. It first relabels any foreign object that has the
+     * label, if the name is protected, because the versions of a protected name have priority.
+     */
     private boolean isTaken(String label) {
         List<HsmObject> holders = draft.rows.find(Rows.having(Cka.CKA_LABEL, label));
         if (!holders.isEmpty()) {

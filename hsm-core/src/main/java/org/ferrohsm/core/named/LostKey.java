@@ -24,14 +24,15 @@ import org.ferrohsm.crypto.object.KeyStatus;
 import org.ferrohsm.crypto.object.SharedKey;
 
 /**
- * A key that a source has and the token lacks, as it is to come back (docs/spec/recovery.md). The source gives its value. Whatever
- * the store knows of the rest counts before the source's word.
+ * A key that a source has and the token lacks, in the form in which it would be recovered (docs/spec/recovery.md). The
+ * source supplies the key's value. For everything else, what the running store knows takes precedence over the source.
  *
- * @param found the key in the source
- * @param key the same with the attributes that it gets, apart from its place under its name
- * @param version the last that its row is known to have had
- * @param history what approvers read of its loss
- * @param obstacle why it must not come back
+ * @param found the key as the source has it
+ * @param key the key with the attributes that it will get, before its label and the tags of a protected name are
+ *     assigned
+ * @param version the last version that its row is known to have had
+ * @param history the description of its loss, for approvers
+ * @param obstacle why it must not be recovered, or empty if it can be
  */
 record LostKey(
         HsmObject found,
@@ -40,7 +41,7 @@ record LostKey(
         boolean wasDestroyed,
         String history,
         Optional<HsmException> obstacle) {
-    /** From the state that allows most to the one that allows least. */
+    /** The states, ordered from the most permissive to the most restrictive. */
     private static final List<KeyState> STRICTNESS =
             List.of(KeyState.ACTIVE, KeyState.PLANNED, KeyState.RETIRED, KeyState.SUSPENDED, KeyState.COMPROMISED);
 
@@ -79,7 +80,11 @@ record LostKey(
                 obstacle(recovery, key, here.map(Last::hasSameValue).orElse(true), isForeign && !asImport));
     }
 
-    /** The attributes of a key that the store has kept no entry for. Trust may have been withdrawn, and a state tightened. */
+    /**
+     * Returns the attributes for a key whose destruction the running store has no entry for. The key loses CKA_TRUSTED,
+     * and the source cannot loosen the state that the store knows, because trust may have been withdrawn or the state
+     * tightened since the source was written.
+     */
     private static AttributeSet unremembered(KeyRecovery recovery, HsmObject found, AttributeSet row) {
         AttributeSet key = untrusted(row);
         if (!KeyStates.sharesState(found)) {
@@ -107,7 +112,10 @@ record LostKey(
                 .build();
     }
 
-    /** Out of the trash and the archive, and with what has bound its value since. */
+    /**
+     * Returns the key's attributes as they are outside the trash and the key archive, with the templates and any newer
+     * state from the store's binding of its value.
+     */
     private static AttributeSet completed(KeyRecovery recovery, HsmObject found, AttributeSet last) {
         AttributeSet.Builder key = KeyStatus.revealed(last).toBuilder();
         Optional.ofNullable(found.attributes().get(Cka.CKA_CHECK_VALUE))
@@ -153,7 +161,10 @@ record LostKey(
                 : Optional.empty();
     }
 
-    /** An old backup has the whole key that was split later, or a share that had to be erased. */
+    /**
+     * Returns whether the key is or has been shared among co-signers. An old backup can have the whole key that was
+     * split later, or a share that had to be erased, and neither may be recovered.
+     */
     private static boolean isShared(KeyRecovery recovery, HsmObject key) {
         PublicKeyBits bits = PublicKeyBits.of(key);
         return SharedKey.is(key.attributes())
@@ -179,7 +190,7 @@ record LostKey(
         return KeyStatus.ofValue(key.attributes()).state();
     }
 
-    /** What messages call it. */
+    /** Returns the words by which messages refer to the key. */
     String title() {
         return name().isEmpty()
                 ? "the key without a label"

@@ -18,7 +18,10 @@ import org.ferrohsm.store.api.TokenRow;
 import org.ferrohsm.store.api.TokenStore;
 import org.ferrohsm.store.entry.EntryKind;
 
-/** The rows of one token that a backup or an old store has, and the running store lacks. Nothing in them is trusted yet. */
+/**
+ * Collects the rows of one token that a backup or an old store has and the running store lacks. Nothing in them is
+ * trusted yet.
+ */
 public final class LostRows {
 
     private static final long MOST_BYTES = 128L << 20;
@@ -40,7 +43,10 @@ public final class LostRows {
         });
     }
 
-    /** Whether a recovery reads a token's entry. Every token has the one of its state, which shows that the source has it. */
+    /**
+     * Returns whether a recovery reads the token's entry with this name. That includes the entry with the token's
+     * state, which every token has, and which thus shows that the source has the token.
+     */
     public static boolean needs(UUID token, String entry) {
         return EntryKind.of(token, entry)
                 .filter(kind -> kind.backup() == EntryKind.Backup.RECOVERED)
@@ -51,7 +57,11 @@ public final class LostRows {
         return token;
     }
 
-    /** Keeps the last version of an object. A certificate that has stayed as an issuer may have been a lost key's own. */
+    /**
+     * Adds an object's row if the running store lacks the object, and keeps only the highest version of each. It also
+     * adds a public row of which the store has a newer version, because a certificate that has stayed as an issuer may
+     * have been a lost key's own certificate.
+     */
     public void add(StoreReader running, ObjectRow row) {
         long present = running.objectVersion(row.token(), row.id()).orElse(0);
         if (!row.token().equals(token)) {
@@ -68,7 +78,10 @@ public final class LostRows {
         }
     }
 
-    /** Of two entries with one name, the later counts. */
+    /**
+     * Adds an entry of the token if a recovery needs it and the running store does not have the same value. Of two
+     * entries with one name, the one that is added later counts.
+     */
     public void add(StoreReader running, UUID scope, String name, byte[] value) {
         hasToken |= scope.equals(token);
         if (scope.equals(token)
@@ -87,7 +100,7 @@ public final class LostRows {
         }
     }
 
-    /** Whether the source has the token at all. */
+    /** Returns whether the source has the token at all. */
     public boolean hasToken() {
         return hasToken;
     }
@@ -100,7 +113,7 @@ public final class LostRows {
         return List.copyOf(objects.values());
     }
 
-    /** A store with the entries, for the classes that read them. */
+    /** Returns an in-memory store with the collected entries, so that the usual classes can read them. */
     TokenStore entries() {
         if (!unwritten.isEmpty()) {
             entries.write(tx -> {

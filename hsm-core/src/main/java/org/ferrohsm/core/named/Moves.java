@@ -21,11 +21,18 @@ import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.crypto.object.KeyStatus;
 import org.ferrohsm.crypto.object.KmipKey;
 
-/** The state table: which transition starts from which state. Destroying is here too, since it may lead to the trash. */
+/**
+ * Defines which transition can start from which state, and plans changes of state. It plans destructions too, because
+ * the policy may turn one into a move to the trash.
+ */
 final class Moves {
     private Moves() {}
 
-    /** A KMIP client fetches planned and retired keys too, so the emergency stop must reach them. */
+    /**
+     * Returns the states from which a transition can start for this key. A KMIP client's key can also be suspended
+     * while it is planned or retired, because the client can fetch it in those states and the emergency stop must
+     * prevent that. It can also be retired while it is planned.
+     */
     static Set<KeyState> origins(Transition transition, HsmObject key) {
         Set<KeyState> origins = origins(transition);
         if (KmipKey.is(key.attributes()) && transition == Transition.SUSPEND) {
@@ -36,7 +43,7 @@ final class Moves {
         return origins;
     }
 
-    /** Whether the emergency stop applies to a key. */
+    /** Returns whether a key is in a state from which it can be suspended. */
     static boolean canBeSuspended(Draft draft, HsmObject key) {
         return Additions.mayBeInUse(key) && origins(Transition.SUSPEND, key).contains(draft.change.state(key));
     }
@@ -81,7 +88,10 @@ final class Moves {
         return transition == Transition.PURGE ? Action.DESTROY : Action.valueOf(transition.name());
     }
 
-    /** A KMIP client revokes its keys without approval, so that must not be final. No client can undo it. */
+    /**
+     * Returns whether a user resumes a KMIP client's key that is retired or compromised. A KMIP client revokes its keys
+     * without approval, so a revocation must not be final. No client can undo one.
+     */
     private static boolean undoesRevocation(Draft draft, HsmObject key, Transition transition) {
         return transition == Transition.RESUME
                 && draft.authority == Authority.USER
@@ -101,7 +111,8 @@ final class Moves {
         }
         String verb = transition.name().toLowerCase(Locale.ROOT);
         KeyState state = draft.change.state(key);
-        // A public key follows a private key that was destroyed, or whose dates it does not share.
+        // An active public key can be archived or trashed by itself, to follow a private key that was destroyed, or
+        // that has other dates.
         boolean follows = !key.holdsSecret()
                 && state == KeyState.ACTIVE
                 && (transition == Transition.TRASH || transition == Transition.ARCHIVE);
@@ -129,7 +140,9 @@ final class Moves {
         return transition == Transition.TRASH || transition == Transition.PURGE;
     }
 
-    /** Destroys an object of {@code of}, or moves it to the trash if the policy asks for that. */
+    /**
+     * Destroys an object of the named key {@code of}, or moves it to the trash if the policy's lifecycle rules say so.
+     */
     static void destroy(Draft draft, NamedKey of, HsmObject object) {
         requireDestroyable(draft, AuditAction.OBJECT_DESTROY, object);
         draft.disposed.add(object);

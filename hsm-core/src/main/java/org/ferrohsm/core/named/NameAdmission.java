@@ -24,17 +24,19 @@ import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KmipKey;
 
 /**
- * The check of a change by name against protected names (invariant 7). Only the administration gives such a name a key, and no
- * foreign object gets its labels or CKA_IDs.
+ * Checks a change by name against the protected names (invariant 7). Giving such a name a key needs the
+ * administration's approval, and no foreign object can get its labels or CKA_IDs.
  */
 final class NameAdmission {
     private NameAdmission() {}
 
     /**
-     * Admits a key to a name, and returns what protects that.
+     * Checks that a key may get the name {@code target}, and marks the change if that needs the administration's
+     * approval.
      *
-     * @param succeeds whether it follows the current version, for which the change has the approval of a rotation
-     * @param arriving the key's attributes, or at least those that say whose it is
+     * @param succeeds whether the key follows the current version, in which case the approval of a rotation covers it
+     * @param arriving the key's attributes, or at least those that say which KMIP client it belongs to
+     * @return the reservation of the name, or empty if the name is not protected
      */
     static Optional<Reservation> admit(Draft draft, NamedKey target, boolean succeeds, AttributeSet arriving) {
         String name = target.name();
@@ -54,7 +56,11 @@ final class NameAdmission {
         return covering;
     }
 
-    /** A client can choose a held key's value. If a fetch needs approval, it would so know the name's key without any. */
+    /**
+     * Returns whether a KMIP client can give a protected name a new key without approval, because the name's last key
+     * was its own. It cannot if the new key is a held key and a fetch needs approval: the client can choose a held
+     * key's value, and so would know the name's key without any approval.
+     */
     private static boolean mayReuse(Draft draft, Reservation reserved, AttributeSet arriving) {
         return draft.authority == Authority.KMIP
                 && reserved.isReusableFor(arriving)
@@ -69,7 +75,7 @@ final class NameAdmission {
                                 .isPresent());
     }
 
-    /** The change then depends on the answer. */
+    /** Looks up a reservation, and makes the commit fail if the answer changes in the meantime. */
     private static Optional<Reservation> reservation(
             Draft draft, Function<Reservations, Optional<Reservation>> question) {
         NameGuard guard = draft.named.guard();
@@ -87,7 +93,10 @@ final class NameAdmission {
         return draft.named.guard().ask(draft.session.access(), reserved -> reserved.of(name));
     }
 
-    /** Whether a name is only a spelling of a protected one, or the label of one of its versions. */
+    /**
+     * Returns whether a key's name is only another spelling of a protected name, or the label of a version of one.
+     * {@code NAME@0} does not count.
+     */
     static boolean isForeign(Draft draft, NamedKey key) {
         return draft.named
                 .guard()
@@ -97,7 +106,10 @@ final class NameAdmission {
                 .isPresent();
     }
 
-    /** A standing approval does not cover it. */
+    /**
+     * Marks a user's change as needing the administration's approval. A change with {@link Authority#CHANGE} has its
+     * approval already. Any other is refused, because a permission given in advance does not cover it.
+     */
     static void requireAdministration(Draft draft, String what) {
         if (draft.authority != Authority.USER && draft.authority != Authority.CHANGE) {
             throw Reason.POLICY_DENIED.because(what + " needs the approval of the administration"
@@ -108,7 +120,11 @@ final class NameAdmission {
         draft.needsAdministration = draft.authority == Authority.USER;
     }
 
-    /** The tags that a name passes on. The file of a whole change states its keys' tags itself. */
+    /**
+     * Returns the tags that a protected name passes on to its new key, as far as the policy still mentions them. There
+     * are none for {@link Authority#CHANGE}, because the file of {@code ferrohsm apply} states the tags of its keys
+     * itself.
+     */
     static Set<String> tagsOf(Draft draft, Optional<Reservation> reserved) {
         Set<String> tags = new TreeSet<>();
         reserved.filter(each -> draft.authority != Authority.CHANGE).ifPresent(each -> tags.addAll(each.tags()));
@@ -117,7 +133,10 @@ final class NameAdmission {
         return tags;
     }
 
-    /** Checks the CKA_IDs of new objects, and the labels of parts that come without their key. */
+    /**
+     * Refuses new objects that have a protected CKA_ID of another key, and public keys and certificates that get a
+     * protected label without their private key.
+     */
     static void check(Draft draft) {
         if (draft.policy
                 .filter(activePolicy -> activePolicy.policy().protectsNames())
@@ -149,7 +168,10 @@ final class NameAdmission {
         requireFreeVersionLabels(draft);
     }
 
-    /** The older versions of a key that is renamed get labels of the new name, and a protected key may have one of those. */
+    /**
+     * Refuses a rename if one of the key's older versions would get a label, such as {@code NEW@1}, that is itself a
+     * protected name.
+     */
     private static void requireFreeVersionLabels(Draft draft) {
         for (Step step : draft.steps(Action.RENAME)) {
             String label = Version.labelOf(draft.change.after(step.object()));
@@ -160,7 +182,10 @@ final class NameAdmission {
         }
     }
 
-    /** A key that was there before the name was protected gets no certificate under it. */
+    /**
+     * Refuses a certificate for a foreign key under a protected name, such as a key that was stored before the name was
+     * protected.
+     */
     private static void requireOwnCertified(Draft draft) {
         for (Step step : draft.steps(Action.CERTIFY)) {
             if (step.object().isKey() && !draft.has(Action.ADD, Action.RENAME)) {

@@ -10,13 +10,16 @@ import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.VersionId;
 
 /**
- * Finds the objects under a protected name that do not belong to its key. Earlier releases let them in, or they were there before the
- * policy.
+ * Relabels the objects under a protected name that do not belong to its key. An earlier release may have accepted them,
+ * or they were stored before the policy.
  */
 final class NameConflicts {
     private NameConflicts() {}
 
-    /** Gives the intruders among a name's objects the label {@code NAME@0}, which no version has. */
+    /**
+     * Gives the foreign objects among those of {@code key} the label {@code NAME@0}, where {@code NAME} is the
+     * protected name. No version has that label.
+     */
     static void evict(Draft draft, NamedKey key) {
         NameInspection.inForce(draft.named.guard(), draft.session.access())
                 .ifPresent(inspection -> evict(draft, key, inspection));
@@ -45,8 +48,9 @@ final class NameConflicts {
     }
 
     /**
-     * Leaves no part of an earlier key under a protected name that gets a new one. Any user can store a certificate that would not
-     * follow its key: an unmodifiable one, or one with another CKA_ID.
+     * Relabels every public key and certificate of an earlier key that would keep the plain label when a protected name
+     * gets a new key. This is needed because any user can store a certificate that does not follow its key: an
+     * unmodifiable one, or one with another CKA_ID.
      */
     static void clearName(Draft draft) {
         for (Step step : draft.steps(Action.ADD, Action.RENAME)) {
@@ -66,7 +70,7 @@ final class NameConflicts {
         }
     }
 
-    /** It gets the label of its version, or {@code NAME@0} if that is gone. */
+    /** Gives a public key or certificate the label of its version, or {@code NAME@0} if that version is gone. */
     private static void moveAside(Draft draft, NamedKey key, HsmObject part) {
         Optional<String> own = key.versions().stream()
                 .filter(version -> !draft.removes(version, key))

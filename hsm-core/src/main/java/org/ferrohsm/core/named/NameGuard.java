@@ -45,16 +45,18 @@ import org.ferrohsm.store.api.StoreWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The check of PKCS#11 calls against protected names: a quorum guards a name, and a key keeps its restrictions (invariant 7). This
- * is the side of PKCS#11, and {@link NameAdmission} that of named keys.
+ * Checks PKCS#11 calls against the protected names (invariant 7): only a quorum can give such a name another key, and a
+ * key that is stored again keeps its restrictions. {@link NameAdmission} makes the corresponding check for changes by
+ * name.
  */
 public record NameGuard(Gate gate, Governance governance, KeyRecords records, ObjectRows objectRows, ValueIndex index)
         implements ObjectGuard {
     /**
-     * What the token knows of a new key's value.
+     * What the token already knows about the value of a new key.
      *
-     * @param keys the restrictions of the governed keys that have it, or else of the one that had it
-     * @param isGone whether no stored key has it
+     * @param keys the restrictions of the stored keys with that value that have tags or are protected, or else those
+     *     that were recorded for a key that had it
+     * @param isGone whether no stored key has the value
      */
     record Past(List<AttributeSet> keys, boolean isGone) {
         static final Past NONE = new Past(List.of(), false);
@@ -63,12 +65,18 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
             return keys.isEmpty() ? key : key.seenAs(keys.stream().reduce(key.attributes(), Restrictions::with));
         }
 
-        /** The version that comes back. */
+        /**
+         * Returns the recorded attributes of the destroyed key that had this value, or empty if a stored key has the
+         * value or none is recorded.
+         */
         Optional<AttributeSet> gone() {
             return keys.stream().filter(key -> isGone).findFirst();
         }
 
-        /** A key that had a rule for its label, which the new one would not have. */
+        /**
+         * Returns a key with the same value that a rule selects or selected by its label, if that rule would not apply
+         * to the new key.
+         */
         Optional<AttributeSet> exempted(PolicyDocument policy, HsmObject key) {
             return keys.stream()
                     .filter(former -> !policy.rulesFor(GovernedAction.facts(key))
@@ -81,7 +89,7 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
         return PolicyTags.has(key) || policy.protects(GovernedAction.facts(key));
     }
 
-    /** Whether lookups find an object in another place afterwards. */
+    /** Returns whether the label or the CKA_ID changes, so that other lookups find the object afterwards. */
     static boolean isMoved(AttributeSet before, AttributeSet after) {
         return differ(Cka.CKA_LABEL, before, after) || differ(Cka.CKA_ID, before, after);
     }
@@ -98,7 +106,10 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
         return new Reservations(new Holders.Finder(tx, keys, objectRows, Planned.NOTHING), records, policy);
     }
 
-    /** The answer to a question about protected names, which may be asked twice. Empty if the token has none. */
+    /**
+     * Runs a query against the protected names, and returns its answer, or empty if the token has no protected names.
+     * The query may be run twice.
+     */
     <T> Optional<T> ask(TokenAccess access, Function<Reservations, Optional<T>> question) {
         return policy(access.token()).filter(PolicyDocument::protectsNames).flatMap(policy -> {
             TokenKeys keys = access.keys();
@@ -131,8 +142,8 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
         if (action == AuditAction.KEY_UNWRAP) {
             made.firstUse().noteWrapped();
         }
-        // Whoever creates or derives a session key can compute with its value elsewhere, and TLS servers do so for
-        // every connection.
+        // Skip generated keys, and session keys that are not unwrapped. A program that creates or derives a session key
+        // can compute with its value elsewhere anyway, and TLS servers make such keys for every connection.
         if (action == AuditAction.KEY_GENERATE || (!made.onToken() && action != AuditAction.KEY_UNWRAP)) {
             return made;
         }
@@ -141,7 +152,8 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
             return made;
         }
         if (action == AuditAction.OBJECT_COPY) {
-            // The rules for copies cover the rest, but a session key may be older than the tags.
+            // A copy only needs the tags, because the rules of C_CopyObject keep the other restrictions. Its source may
+            // be a session key from before the stored key got its tags.
             HsmObject copy = made.seenAs(past.keys.stream()
                     .reduce(made.attributes(), (key, former) -> Restrictions.withTags(key, PolicyTags.of(former))));
             if (OutdatedCopies.escapes(policy(session.access().token()).orElseThrow(), copy, past.keys)) {
@@ -203,7 +215,7 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
         });
         Consumer<StoreReader> stillClean =
                 CleanKeys.requiring(CleanKeys.admit(this, session, policy, Planned.of(before, after)));
-        // The name may get its first key before this object is written.
+        // Check again in the transaction, because the name may get its first key before this object is written.
         Consumer<StoreWriter> checking = tx -> refusal.apply(tx).ifPresent(failure -> {
             throw failure;
         });
@@ -256,7 +268,10 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
                         "log in first: a private key has this label or CKA_ID, and the policy may protect it");
     }
 
-    /** What keeps the records of a stored object's change. {@code after} is null if it is destroyed. */
+    /**
+     * Returns the writes that update the token's {@link KeyRecords} when a stored object changes. {@code after} is null
+     * if the object is destroyed.
+     */
     Consumer<StoreWriter> noting(UUID token, HsmObject before, @Nullable AttributeSet after) {
         Optional<PolicyDocument> policy = policy(token);
         return tx -> policy.ifPresent(each -> new NameRelease(tx, token, records, each).note(before, after));
@@ -288,21 +303,29 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
                 });
     }
 
-    /** Refuses a stored object that a lookup of a protected name has found, although it is not that key's. */
+    /**
+     * Refuses a stored object that a lookup of a protected name has found, if the object does not belong to that name's
+     * key.
+     */
     public void requireOwn(Session session, HsmObject object) {
         ask(session.access(), reserved -> reserved.toStoredLabel(object)).ifPresent(why -> {
             throw Reason.POLICY_DENIED.because(why + ": see `ferrohsm doctor --keys`");
         });
     }
 
-    /** What is wrong with the protected name or CKA_ID that a stored object's key has. */
+    /**
+     * Returns a sentence for each problem with the protected name or CKA_ID of the key that a stored object belongs to.
+     */
     public List<String> inspect(Session session, HsmObject object) {
         return NameInspection.inForce(this, session.access())
                 .map(inspection -> inspection.report(NamedKey.of(session.access(), object)))
                 .orElse(List.of());
     }
 
-    /** Lets anybody use a protected name again whose keys are gone, once the administration has approved that. */
+    /**
+     * Ends the protection of a name whose protected keys are gone, so that anybody can use the name again. The
+     * administration must approve.
+     */
     public void unreserve(Session session, String name) {
         NamedKeys.requireUser(session);
         session.application().caller().requireLocal("free a protected name");

@@ -22,18 +22,19 @@ import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.crypto.object.PolicyTags;
 
 /**
- * Reports the foreign objects under a protected name or CKA_ID, and the copies that escape the key's rules.
+ * Reports the foreign objects under a protected name or CKA_ID, and the copies of a key that escape its rules.
  *
- * @param isInForce whether this is about the token as it is, where {@code key repair} can help, and not about a change
+ * @param isInForce true if the token is inspected as it is now, so that {@code key repair} can help; false if it is
+ *     inspected as a change would leave it
  */
 record NameInspection(NameGuard guard, TokenAccess access, PolicyDocument policy, Planned planned, boolean isInForce) {
-    /** Empty if the token has no policy. */
+    /** Returns an inspection of the token under the policy in force, or empty if the token has no policy. */
     static Optional<NameInspection> inForce(NameGuard guard, TokenAccess access) {
         return guard.policy(access.token())
                 .map(policy -> new NameInspection(guard, access, policy, Planned.NOTHING, true));
     }
 
-    /** A sentence for the operator on each thing that is wrong. */
+    /** Returns a sentence for the operator on each problem with a named key. */
     List<String> report(NamedKey key) {
         List<String> found = new ArrayList<>();
         if (key.damage().isPresent()) {
@@ -52,7 +53,7 @@ record NameInspection(NameGuard guard, TokenAccess access, PolicyDocument policy
         return found.stream().distinct().toList();
     }
 
-    /** What is wrong with the label or CKA_ID of one of a key's objects. */
+    /** Returns a sentence on each problem with the label or the CKA_ID of one of a key's objects. */
     List<String> report(NamedKey key, HsmObject object) {
         if (Version.isHidden(object)) {
             return List.of();
@@ -76,7 +77,10 @@ record NameInspection(NameGuard guard, TokenAccess access, PolicyDocument policy
         return isInForce ? Clashes.repair(key) + " relabels it" : "give it another label, or destroy it";
     }
 
-    /** A copy that is older than the key's tags or label does not have them. */
+    /**
+     * Reports the copies of a protected key that escape its rules. A copy that was made before the key got its tags or
+     * its label does not have them.
+     */
     private List<String> freeCopies(NamedKey key) {
         boolean isReserved = ask(reserved -> reserved.of(key.name())).isPresent();
         List<HsmObject> versions = key.versions().stream()
@@ -94,7 +98,8 @@ record NameInspection(NameGuard guard, TokenAccess access, PolicyDocument policy
 
     private Optional<String> toCopy(HsmObject copy, HsmObject key) {
         Optional<HsmObject> stored = planned.before(key);
-        // A held secret may be a password, and the refusal of a new key would confirm a guess at it.
+        // Do not compare a new key where a KMIP client's key is involved. A held key may be a password, and refusing
+        // the new key would confirm a guess at it.
         if (stored.isEmpty() && (KmipKey.is(copy.attributes()) || KmipKey.is(key.attributes()))) {
             return Optional.empty();
         }
@@ -115,7 +120,10 @@ record NameInspection(NameGuard guard, TokenAccess access, PolicyDocument policy
         return ask(reserved -> reserved.toStoredLabel(object));
     }
 
-    /** A version that is gone may have left its own parts behind. */
+    /**
+     * Reports an object that has the CKA_ID of another, protected key. Public keys and certificates under a protected
+     * name are not reported, because a version that is gone may have left them behind.
+     */
     private Optional<String> toId(NamedKey key, HsmObject object) {
         return ask(reserved -> reserved.toId(object)
                         .filter(objection -> objection.isCertain()
@@ -126,7 +134,10 @@ record NameInspection(NameGuard guard, TokenAccess access, PolicyDocument policy
                                 + " has the CKA_ID of another key, which the policy protects: destroy it, or give it another CKA_ID");
     }
 
-    /** A damaged key has a sentence of its own, and must not hide the others. */
+    /**
+     * Runs a query against the protected names. Returns empty if there are none, or if the query meets a damaged row: a
+     * damaged key is reported separately, and must not hide the other problems.
+     */
     <T> Optional<T> ask(Function<Reservations, Optional<T>> question) {
         if (!policy.protectsNames()) {
             return Optional.empty();
@@ -144,7 +155,10 @@ record NameInspection(NameGuard guard, TokenAccess access, PolicyDocument policy
         }
     }
 
-    /** One user must not move a key that the policy protects for its own sake. */
+    /**
+     * Returns whether a foreign object can be relabelled. It cannot if it is unchangeable, or if its own name is
+     * protected too, because a single user must not relabel a protected key.
+     */
     boolean isMovable(HsmObject object) {
         String name = NamedKey.nameOf(object);
         return Parts.isChangeable(object)

@@ -20,9 +20,12 @@ import org.ferrohsm.crypto.object.VersionId;
 import org.ferrohsm.store.api.StoreWriter;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the records of a governed key that is destroyed, or loses its label, its CKA_ID or its tags. */
+/**
+ * Updates the token's {@link KeyRecords} when a key that has tags or is protected is destroyed, or loses its label, its
+ * CKA_ID or its tags. The records let the protection and the restrictions outlast the key.
+ */
 record NameRelease(StoreWriter tx, UUID token, KeyRecords records, PolicyDocument policy) {
-    /** {@code after} is null if the object is destroyed. */
+    /** Updates the records for the change of one object. {@code after} is null if the object is destroyed. */
     void note(HsmObject object, @Nullable AttributeSet after) {
         if (!object.holdsSecret()) {
             return;
@@ -64,7 +67,10 @@ record NameRelease(StoreWriter tx, UUID token, KeyRecords records, PolicyDocumen
                 newest.toBuilder().put(VersionId.HIGHEST, highest).build());
     }
 
-    /** A copy has the CKA_ID of its original, whose record it must not replace. */
+    /**
+     * Records the CKA_ID of a protected key, unless a protected key is already recorded for it. A copy has the CKA_ID
+     * of its original, and must not replace the original's record.
+     */
     private void keepId(HsmObject key) {
         byte[] id = key.attributes().bytes(Cka.CKA_ID);
         if (id.length > 0
@@ -81,7 +87,10 @@ record NameRelease(StoreWriter tx, UUID token, KeyRecords records, PolicyDocumen
         }
     }
 
-    /** Of several copies, each leaves its restrictions. */
+    /**
+     * Records the restrictions of a destroyed key under its value. If copies with different names are destroyed, the
+     * record combines the restrictions of all.
+     */
     private void keepValue(HsmObject key) {
         if (!NameGuard.isGoverned(policy, key.attributes()) && !SharedKey.is(key.attributes())) {
             return;
@@ -102,7 +111,10 @@ record NameRelease(StoreWriter tx, UUID token, KeyRecords records, PolicyDocumen
                         .orElse(own));
     }
 
-    /** The administration has approved other tags, so the records must not bring the old ones back. */
+    /**
+     * Updates the records of a key that gets other tags. The administration has approved the new tags, so the records
+     * must not bring the old ones back.
+     */
     private void retag(HsmObject key, AttributeSet after) {
         byte[] value = records.valueOf(token, key);
         if (NameGuard.isGoverned(policy, after)) {

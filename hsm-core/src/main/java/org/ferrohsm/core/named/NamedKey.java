@@ -20,7 +20,9 @@ import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.store.api.ObjectPosition;
 
-/** A snapshot of all objects that have one name. */
+/**
+ * A snapshot of all stored objects that have one name: the versions of a key, with their public keys and certificates.
+ */
 public final class NamedKey {
     private static final int ETAG_BYTES = 12;
 
@@ -50,12 +52,15 @@ public final class NamedKey {
         this.highest = versions.stream().mapToLong(this::highestShownBy).max().orElse(0);
     }
 
-    /** Keys without a label have nothing to do with each other, so the empty name has no versions. */
+    /**
+     * Reads the objects that have this name. The empty name has none, because keys without a label are unrelated to
+     * each other.
+     */
     public static NamedKey read(TokenAccess access, String name) {
         return read(new Rows(access), name);
     }
 
-    /** What finds the objects of a name. */
+    /** Returns the search templates that find the objects of a name. */
     static Template[] questions(String name) {
         return new Template[] {Rows.having(Cka.CKA_LABEL, name), Rows.having(VersionId.FAMILY, name)};
     }
@@ -71,7 +76,10 @@ public final class NamedKey {
         return new NamedKey(name, objects, rows.damage(name), rows.answers());
     }
 
-    /** The key that has this name or, failing that, a version with this label. */
+    /**
+     * Returns the key that has this name. If that has no versions and the label has the form {@code NAME@N}, returns
+     * the key {@code NAME} if one of its objects has that label or number.
+     */
     public static NamedKey find(TokenAccess access, String label) {
         NamedKey key = read(access, label);
         int at = label.lastIndexOf('@');
@@ -85,7 +93,7 @@ public final class NamedKey {
         return hasIt ? family : key;
     }
 
-    /** The key that has the object's name. An object without one stands alone. */
+    /** Returns the named key that an object belongs to. An object without a name forms a key of its own. */
     public static NamedKey of(TokenAccess access, HsmObject object) {
         return of(new Rows(access), object);
     }
@@ -97,7 +105,7 @@ public final class NamedKey {
                 : new NamedKey(key.name, List.of(object), Optional.empty(), key.answers);
     }
 
-    /** An object without the others that have its name. */
+    /** Returns a named key that consists of this object alone, without the others that have its name. */
     static NamedKey alone(HsmObject object) {
         return new NamedKey(nameOf(object), List.of(object), Optional.empty(), Map.of());
     }
@@ -106,7 +114,7 @@ public final class NamedKey {
         return VersionId.family(object.attributes());
     }
 
-    /** Whether this is a public key or a certificate. */
+    /** Returns whether an object is a public key or a certificate. */
     public static boolean isPart(HsmObject object) {
         return object.objectClass() == Cko.CKO_PUBLIC_KEY || object.objectClass() == Cko.CKO_CERTIFICATE;
     }
@@ -115,22 +123,27 @@ public final class NamedKey {
         return name;
     }
 
-    /** By number, and otherwise oldest first. */
+    /**
+     * Returns all versions, hidden ones too, in ascending order of number. Those with the same number are oldest first.
+     */
     public List<Version> versions() {
         return versions;
     }
 
-    /** The versions that are neither in the archive nor in the trash. */
+    /** Returns the versions that are neither in the key archive nor in the trash. */
     public List<Version> visible() {
         return versions.stream().filter(version -> !version.isHidden()).toList();
     }
 
-    /** The visible versions that have not been replaced. There are several only in a clash. */
+    /** Returns the versions that are neither hidden nor replaced. There is more than one only if labels clash. */
     public List<Version> claimants() {
         return versions.stream().filter(Version::claimsName).toList();
     }
 
-    /** The version that protects new data. */
+    /**
+     * Returns the current version, which protects new data. It is empty if there is none, or if the name is ambiguous
+     * or a key with it is damaged.
+     */
     public Optional<Version> current() {
         List<Version> claimants = claimants();
         return claimants.isEmpty() || isAmbiguous() || damage.isPresent()
@@ -138,7 +151,10 @@ public final class NamedKey {
                 : Optional.of(claimants.get(claimants.size() - 1));
     }
 
-    /** Whether unrelated keys have the plain label. Versions under one label are related if their numbers tell them apart. */
+    /**
+     * Returns whether unrelated keys have the plain label. Keys under one label count as versions of each other only if
+     * their numbers differ.
+     */
     public boolean isAmbiguous() {
         List<Version> claimants = claimants();
         return claimants.size() > 1
@@ -149,7 +165,10 @@ public final class NamedKey {
                                 > 1);
     }
 
-    /** Why a key with the plain label cannot be opened. No other version takes its place. */
+    /**
+     * Returns the error that keeps a key with the plain label from being opened, if there is one. No other version then
+     * becomes current.
+     */
     public Optional<HsmException> damage() {
         return damage;
     }
@@ -158,7 +177,10 @@ public final class NamedKey {
         return byNumber.getOrDefault(number, List.of());
     }
 
-    /** The versions that have this label or, if it is {@code NAME@N}, that number. */
+    /**
+     * Returns the versions that have this label. If none has it and it has the form {@code NAME@N}, returns those with
+     * the number {@code N}.
+     */
     List<Version> labelled(String label) {
         List<Version> exact = versions.stream()
                 .filter(version -> version.label().equals(label))
@@ -170,19 +192,22 @@ public final class NamedKey {
                 : exact;
     }
 
-    /** The highest number that a version has had, or 0 if none is left. */
+    /** Returns the highest number that a version of this key has had, or 0 if no version is left. */
     public long highest() {
         return highest;
     }
 
-    /** Earlier releases kept no numbers of destroyed versions, but a replaced version shows that there was a next one. */
+    /**
+     * Returns the highest number that this version shows to have been used. Earlier releases did not record the numbers
+     * of destroyed versions, but a replaced version shows that there was a next one.
+     */
     private long highestShownBy(Version version) {
         boolean hadSuccessor =
                 version.isReplaced() && numbered(version.number()).size() == 1;
         return Math.max(version.highestKnown(), version.number() + (hadSuccessor ? 1 : 0));
     }
 
-    /** The keys and certificates that have the name, oldest first. */
+    /** Returns the keys and certificates that have the name, oldest first. */
     public List<HsmObject> objects() {
         return objects;
     }
@@ -191,7 +216,7 @@ public final class NamedKey {
         return objects.stream().filter(object -> object.id().equals(id)).findFirst();
     }
 
-    /** Changes whenever a version comes, changes or goes. */
+    /** Returns an entity tag, which changes whenever a version is added, changed or removed. */
     public String etag() {
         Binding all = Binding.of("ferrohsm etag");
         versions.forEach(version -> all.with(version.id()).with(version.key().version()));

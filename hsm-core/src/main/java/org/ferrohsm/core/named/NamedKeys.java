@@ -35,7 +35,10 @@ import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.store.api.ObjectRow;
 
-/** The one way to change a named key: plan the change, complete it by the invariants, get its approval, and commit it. */
+/**
+ * The single entry point for changing a named key. It plans the change, adds the effects that the invariants demand,
+ * gets the approval, and commits.
+ */
 public record NamedKeys(
         Gate gate,
         Governance governance,
@@ -52,10 +55,13 @@ public record NamedKeys(
 
     private static final int MAX_ATTEMPTS = 8;
 
-    /** A change that has been made. {@code name} is the key's name afterwards, and {@code subject} the version that it was about. */
+    /**
+     * The result of a change that has been made. {@code name} is the key's name afterwards, and {@code subject} is the
+     * id of the version that the change was mainly about.
+     */
     public record Applied(Plan plan, String name, Optional<UUID> subject) {}
 
-    /** The refusal of a change that was planned for a key as it no longer is. */
+    /** Returns the error for a change whose key was changed by somebody else after the change was planned. */
     public static HsmException conflict() {
         return Reason.KEY_CHANGED.because("somebody else has just changed the key: check it and try again");
     }
@@ -64,7 +70,10 @@ public record NamedKeys(
         return failure.reason().equals(Optional.of(Reason.KEY_CHANGED));
     }
 
-    /** Repeats a change that lost a race. It must mean the same whatever the winner has done. */
+    /**
+     * Runs a change, and repeats it a limited number of times if it loses a race with another change. Use it only for
+     * changes that mean the same whatever the other change has done.
+     */
     public static <T> T retrying(Supplier<T> change) {
         for (int attempt = 1; ; attempt++) {
             try {
@@ -77,24 +86,33 @@ public record NamedKeys(
         }
     }
 
-    /** What a user's change would do now. */
+    /** Returns what a user's change would do now, without making it. */
     public Plan plan(Session session, NamedChange change) {
         try (Draft draft = new Draft(this, session, Authority.USER, keyOf(session, change), change.reason(), true)) {
             return complete(draft, Change.of(change));
         }
     }
 
-    /** Makes a user's change. Unless {@code digest} is empty, it must be that of the plan. */
+    /**
+     * Makes a user's change. If {@code digest} is not empty, the change is refused unless its plan still has that
+     * digest.
+     */
     public Applied apply(Session session, NamedChange change, String digest) {
         return apply(session, change, digest, true);
     }
 
-    /** Like {@link #apply}, for one of many imports. A new name does not wait for a place, so the caller must wait for all keys in the end. */
+    /**
+     * Makes a user's change as one of many imports. Unlike {@link #apply}, it does not wait until a backup place has a
+     * key with a new name, so the caller must wait for all keys at the end.
+     */
     public Applied applyInBulk(Session session, NamedChange change) {
         return apply(session, change, "", false);
     }
 
-    /** Gives a key its certificate, and stores the missing issuers under their subjects in the same transaction. */
+    /**
+     * Gives a key its certificate. In the same transaction, it stores the issuers that the token lacks, with their
+     * subjects as labels.
+     */
     public Applied importChain(Session session, NamedChange change) {
         if (change.kind() != NamedChange.Kind.CERTIFY) {
             throw Fault.ARGUMENTS_BAD.because("the change must give a key its certificate");
@@ -117,12 +135,12 @@ public record NamedKeys(
         return harmless && digest.isEmpty() ? retrying(once) : once.get();
     }
 
-    /** Changes a key, provided that it is still as {@code key} shows it. */
+    /** Changes a key, provided that it has not changed since the snapshot {@code key} was read. */
     public Applied apply(Session session, Authority authority, NamedKey key, Change change) {
         return apply(session, authority, key, change, "", "", true);
     }
 
-    /** Makes a change for a client of the service, with the reason for its record. */
+    /** Makes a change for a client of the service, and puts {@code reason} into its audit records. */
     public Applied applyForClient(Session session, Authority authority, NamedKey key, Change change, String reason) {
         requireShort(reason);
         return apply(session, authority, key, change, reason, "", true);
@@ -160,7 +178,8 @@ public record NamedKeys(
                 }
             }
             if (waits) {
-                // Whoever is told that the token has a key deletes its file.
+                // Also wait until a key that was already present is saved. A user who is told that the token has the
+                // key will delete its file.
                 draft.steps(Action.PRESENT)
                         .forEach(step -> session.access()
                                 .saving()
@@ -174,7 +193,8 @@ public record NamedKeys(
                             .orElse(key.name()),
                     draft.subject);
         } catch (HsmException e) {
-            // A change that waits, or has lost a race, is repeated with the same approval.
+            // Record the use of the unwrapping key as failed, unless the change waits for votes or has lost a race. In
+            // those two cases the change is repeated with the same approval.
             draft.use
                     .filter(lease -> e.request() == null && !isConflict(e))
                     .ifPresent(lease -> lease.failed(e.fault()));
@@ -182,7 +202,7 @@ public record NamedKeys(
         }
     }
 
-    /** Plans a job's change, which the job commits together with its progress. */
+    /** Plans a job's change without committing it. The job commits it together with its own progress. */
     public KeyChange prepare(Session session, NamedKey key, Change change, String reason) {
         return prepare(session, Authority.JOB, key, change, reason);
     }
@@ -199,20 +219,23 @@ public record NamedKeys(
         }
     }
 
-    /** The number that a name's next version gets. A protected name remembers those of keys that are gone. */
+    /**
+     * Returns the number that a name's next version will get. A protected name also remembers the numbers of keys that
+     * are gone.
+     */
     public long nextNumber(Session session, String name) {
         return Numbers.next(
                 NamedKey.read(session.access(), name), guard.ask(session.access(), reserved -> reserved.of(name)));
     }
 
-    /** The other stored keys with this one's value, hidden ones too. */
+    /** Returns the other stored keys that have this key's value, including those in the key archive and the trash. */
     public List<HsmObject> copiesOf(Session session, HsmObject key) {
         return index.withValuesOf(session.access(), List.of(key)).get(0).stream()
                 .filter(other -> !other.id().equals(key.id()))
                 .toList();
     }
 
-    /** Refuses a transition that a job must skip. It does not read the key's other versions. */
+    /** Throws if a job must skip this transition of a key. It does not read the key's other versions. */
     public void requireDue(Session session, HsmObject key, Transition transition) {
         try (Draft draft = new Draft(this, session, Authority.JOB, NamedKey.read(session.access(), ""), "", true)) {
             Moves.check(draft, key, transition);
@@ -220,7 +243,9 @@ public record NamedKeys(
         }
     }
 
-    /** Plans the repair of an object's index columns, and takes the object over. */
+    /**
+     * Plans the repair of an object's index columns. The returned change becomes responsible for closing the object.
+     */
     public KeyChange reindex(Session session, HsmObject object, ObjectRow repaired, String reason) {
         KeyChange change = new KeyChange(this, session, reason);
         change.reindex(object, repaired);
@@ -269,12 +294,16 @@ public record NamedKeys(
                 step.parts.stream().map(HsmObject::id).toList());
     }
 
-    /** Returns whether it has spent an approval on a key that waits for a place. */
+    /**
+     * Gets the approval that the change needs, and commits it. Returns whether an approval was spent on a new key that
+     * must still be saved to a backup place.
+     */
     private boolean commit(Draft draft, String text) {
         AddedKeys.requirePlace(draft.session, List.of(draft.change));
         Governance.Work work = draft.change.work();
         Optional<GovernedAction> action = Approvals.needed(draft, text);
-        // The policy is only asked where the answer matters.
+        // Ask the policy whether votes are needed only if the answer matters: a key is added, and new keys wait for a
+        // backup place.
         boolean needsVotes = draft.change.addsKey()
                 && draft.session.access().saving().waits()
                 && (action.filter(needed -> new GovernedUse(governance, needed).needsVotes())
@@ -284,7 +313,8 @@ public record NamedKeys(
             draft.session.access().saving().requireAnswer();
         }
         if (action.isPresent() && draft.use.isPresent()) {
-            // Neither approval is spent while the other is missing.
+            // Check that the change is approved before spending the approval to use the unwrapping key, so that neither
+            // is spent while the other is missing.
             governance.require(action.get(), Approvals.digest(draft));
             draft.use.get().used();
         }
@@ -309,7 +339,10 @@ public record NamedKeys(
         return needsVotes;
     }
 
-    /** The votes that have just let a certificate be signed can cover storing it, but nothing more. */
+    /**
+     * Commits a change that affects protected certificates. If it only stores a certificate whose signing has just been
+     * approved, those votes can cover it. Anything more needs its own approval.
+     */
     private void commitCertificates(Draft draft, GovernedAction action, Governance.Work work) {
         boolean isStored = draft.steps.size() == 1
                 && draft.certificates
@@ -327,7 +360,7 @@ public record NamedKeys(
         RemoteChanges.requireKind(session, change);
         Optional<HsmObject> object = change.target().object().map(id -> stored(session, id));
         boolean isAboutCertificate = change.kind() == NamedChange.Kind.STORE_CERTIFICATE;
-        // Like PKCS#11, Java's key store keeps certificates and removes public objects without a login.
+        // Like PKCS#11, Java's key store can store certificates and remove public objects without a login.
         if (!isAboutCertificate && !(change.kind() == NamedChange.Kind.DESTROY && object.isPresent())) {
             requireUser(session);
         }
@@ -339,7 +372,7 @@ public record NamedKeys(
                 : NamedKey.find(access, change.target().label());
     }
 
-    /** A stored key or certificate that the session can see. */
+    /** Returns the stored key or certificate with this id, and throws if the session cannot see one. */
     public static HsmObject stored(Session session, UUID id) {
         HsmObject object = session.access().load(id);
         if (object == null
@@ -360,7 +393,10 @@ public record NamedKeys(
         }
     }
 
-    /** Whether changes wait because the store has another history. */
+    /**
+     * Returns whether changes are blocked because the store has a second history, as after a reverted snapshot or a
+     * failover, that nobody has settled yet (ADR 109).
+     */
     public boolean areChangesHeld() {
         return !gate().hold().isNone();
     }

@@ -16,9 +16,15 @@ import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.VersionId;
 
-/** A version that is being added: its number, and what it takes over from its name and from its own past. */
+/**
+ * A version that is being added. This class works out its number, the tags that it inherits from its name, and the
+ * restrictions that it inherits from earlier keys with the same value.
+ */
 final class NewVersion {
-    /** Every answer about a key lists all its versions. */
+    /**
+     * The most versions that a client can give a key. They are limited because every response about a key lists all its
+     * versions.
+     */
     private static final int MOST_FOR_CLIENTS = 10_000;
 
     private final Draft draft;
@@ -29,7 +35,7 @@ final class NewVersion {
     private Optional<String> olderLabel = Optional.empty();
     private Set<String> inherited = Set.of();
 
-    /** What approvers must know of it. */
+    /** The text for approvers about the new version's origin and tags. */
     private String detail = "";
 
     private String history = "";
@@ -49,12 +55,13 @@ final class NewVersion {
     }
 
     /**
-     * Looks for the value among the keys that the token governs or has governed.
+     * Looks for the key's value among the keys with tags or protection that the token has or has had. The new version
+     * gets the restrictions of any that is found and, where possible, the number and CKA_ID of a destroyed one.
      *
-     * @param takesId false if the caller has chosen the CKA_ID
+     * @param takesId whether the version may get its former CKA_ID back; false if the caller has chosen one
      */
     void recognise(HsmObject secret, boolean takesId, boolean replacing) {
-        // A preview leaves no record, so it must not confirm a guess of a held password.
+        // A preview leaves no audit record, so it must not confirm a guess at a held key that may be a password.
         if (draft.isPreview
                 && draft.named.copiesOf(draft.session, secret).stream()
                         .anyMatch(copy -> KmipKey.mayBePassword(copy.attributes()))) {
@@ -88,7 +95,10 @@ final class NewVersion {
         });
     }
 
-    /** A front's key has the number of its group file, unless {@link #recognise} has given it its former one. */
+    /**
+     * Gives a shared key on its front the version number from its group file, unless {@link #recognise} has already
+     * given it its former number.
+     */
     void keepNumber(HsmObject secret) {
         if (formerId.isPresent() || draft.addsOlder) {
             return;
@@ -105,7 +115,10 @@ final class NewVersion {
         number = own;
     }
 
-    /** Makes room, and settles whose approval that takes. */
+    /**
+     * Checks that the name can take another version, and destroys or marks the version that is replaced. It also
+     * decides whether the administration must approve.
+     */
     void begin(boolean replacing) {
         if (key.damage().isPresent()) {
             throw key.damage().get();
@@ -128,7 +141,11 @@ final class NewVersion {
         inherited = draft.replaced.isPresent() ? Set.of() : NameAdmission.tagsOf(draft, reserved);
     }
 
-    /** Unlike a rotation, this can put a key under other rules, or one that somebody knows, in the current version's place. */
+    /**
+     * Checks the requested tags, and describes the new version's origin and tags if approvers need to know them. Unlike
+     * a rotation, this addition can replace the current version with a key that has other rules, or whose value
+     * somebody knows.
+     */
     void describe(String origin, AttributeSet asked) {
         KnownTags.require(draft, asked);
         if (draft.needsAdministration
@@ -141,7 +158,7 @@ final class NewVersion {
         }
     }
 
-    /** The private, secret or public key as it is to be stored. */
+    /** Returns the private, secret or public key with the attributes with which it is to be stored. */
     HsmObject completed(HsmObject object) {
         AttributeSet.Builder attributes = (object.holdsSecret()
                         ? Settings.ofNew(

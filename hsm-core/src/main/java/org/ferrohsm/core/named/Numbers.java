@@ -11,16 +11,16 @@ import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.named.Reservations.Reservation;
 import org.ferrohsm.crypto.object.VersionId;
 
-/** Assigns the numbers of versions, so that a name and a number mean one key (invariant 1). */
+/** Assigns version numbers, so that a name and a number always identify one key (invariant 1). */
 public final class Numbers {
     private Numbers() {}
 
-    /** The number of the next version. Hidden and destroyed versions keep theirs. */
+    /** Returns the number of the next version. The numbers of hidden and destroyed versions are not reused. */
     public static long next(NamedKey key) {
         return key.highest() + 1;
     }
 
-    /** Refuses a version with a number of its own, unless it can be the newest. */
+    /** Refuses a version that brings its own number, unless that is higher than the numbers of all stored versions. */
     public static void requireNewest(NamedKey key, long number) {
         if (key.versions().stream().anyMatch(version -> version.number() >= number)) {
             throw Reason.LABEL_TAKEN.because(
@@ -29,12 +29,18 @@ public final class Numbers {
         }
     }
 
-    /** A protected name remembers its numbers even if no version is left. */
+    /**
+     * Returns the number of the next version, taking into account that a protected name remembers its numbers even if
+     * no version is left.
+     */
     static long next(NamedKey key, Optional<Reservation> reserved) {
         return Math.max(next(key), reserved.map(Reservation::highest).orElse(0L) + 1);
     }
 
-    /** If the highest number goes while older versions stay, the newest of those remembers it. */
+    /**
+     * Records the highest number in the newest remaining older version, if the change removes the version that has that
+     * number. The number is then not used again.
+     */
     static void keepHighest(Draft draft) {
         List<Version> staying = draft.key.versions().stream()
                 .filter(version -> !draft.removes(version))
@@ -51,7 +57,7 @@ public final class Numbers {
                         draft.change.put(version.key(), VersionId.HIGHEST, AttributeValue.of(draft.key.highest())));
     }
 
-    /** Refuses to move versions to a name that has some of its own. */
+    /** Refuses to move versions to a name that already has versions of its own. */
     static void requireFree(Draft draft, NamedKey target) {
         if (target.damage().isPresent()
                 || target.versions().stream().anyMatch(version -> !draft.change.deletes(version.key()))) {

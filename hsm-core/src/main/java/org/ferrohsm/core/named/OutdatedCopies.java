@@ -21,11 +21,14 @@ import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.crypto.object.HsmObject;
 
 /**
- * Compares a key in memory with the stored keys that have its value. The process that holds it looks for itself, so nothing depends
- * on the one that made the change, which may be on another node or of an earlier release.
+ * Detects a key in memory that lacks restrictions which the stored keys with its value have. The process that has the
+ * key in memory makes this comparison itself, so nothing depends on the process that changed the stored key, which may
+ * run on another node or be of an earlier release.
  */
 public record OutdatedCopies(KeyRecords records, ValueIndex index) implements CopyGuard {
-    /** The store's revision at which a key was last found to be up to date. Lives as long as the opened key. */
+    /**
+     * Caches the store's revision at which a key was last found to be up to date. It lives as long as the opened key.
+     */
     private static final class Checked {
         volatile OptionalLong revision = OptionalLong.empty();
     }
@@ -36,8 +39,8 @@ public record OutdatedCopies(KeyRecords records, ValueIndex index) implements Co
         if (stored != null) {
             return stored.version() != key.version() && escapes(policy, key, List.of(stored.attributes()));
         }
-        // Whoever creates or derives a session key can compute with its value elsewhere, and TLS servers do so for
-        // every connection.
+        // Skip session keys that a program has created or derived. The program can compute with their values elsewhere
+        // anyway, and TLS servers make such keys for every connection.
         if (!key.holdsSecret() || !key.firstUse().mayHaveStoredCopy()) {
             return false;
         }
@@ -47,7 +50,7 @@ public record OutdatedCopies(KeyRecords records, ValueIndex index) implements Co
             return false;
         }
         boolean escapes = escapes(policy, key, binding(access, policy, key));
-        // A login can show more keys.
+        // Cache the result only after a login, because a login can reveal more stored keys.
         if (!escapes && access.seesPrivate()) {
             checked.revision = revision;
         }
@@ -84,7 +87,10 @@ public record OutdatedCopies(KeyRecords records, ValueIndex index) implements Co
         return key.holdsSecret() && (key.onToken() || key.firstUse().mayHaveStoredCopy());
     }
 
-    /** The stored keys whose rules bind a key in memory, or else the record of one that is gone. */
+    /**
+     * Returns the attributes of the stored keys whose rules apply to a key in memory. If none of them has tags or is
+     * protected, it adds the record of a destroyed key with the same value.
+     */
     private List<AttributeSet> binding(TokenAccess access, PolicyDocument policy, HsmObject key) {
         List<AttributeSet> copies = index.withValuesOf(access, List.of(key)).get(0).stream()
                 .map(HsmObject::attributes)
@@ -101,7 +107,10 @@ public record OutdatedCopies(KeyRecords records, ValueIndex index) implements Co
         return access.store().read(tx -> records.get(tx, access.token(), By.VALUE, value));
     }
 
-    /** Whether a copy lacks a tag or a rule of a stored key, or has a use that the administration has taken from them all. */
+    /**
+     * Returns whether a copy lacks a tag or a rule of one of the stored keys, or has a use that the administration has
+     * taken from all of them.
+     */
     static boolean escapes(PolicyDocument policy, HsmObject copy, List<AttributeSet> stored) {
         KeyFacts own = GovernedAction.facts(copy);
         List<AttributeSet> administered = stored.stream()

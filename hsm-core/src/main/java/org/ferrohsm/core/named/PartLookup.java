@@ -14,8 +14,8 @@ import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.crypto.object.HsmObject;
 
 /**
- * Finds the public keys and certificates of private keys. They have the key's CKA_ID and its public key. Copies of a key have
- * those too, and then the label decides whose they are.
+ * Finds the parts of private keys, that is, their public keys and certificates. A part has its key's CKA_ID and public
+ * key. Copies of the key can have both too, and the label then decides which key a part belongs to.
  */
 public final class PartLookup {
     private final Rows rows;
@@ -28,12 +28,12 @@ public final class PartLookup {
         this.rows = rows;
     }
 
-    /** The public key that programs see beside a key. */
+    /** Returns the public key that programs find for a private key. */
     public Optional<HsmObject> publicKey(HsmObject key) {
         return shown(key, Cko.CKO_PUBLIC_KEY);
     }
 
-    /** The key's current certificate: the one that was stored last. */
+    /** Returns the key's current certificate, which is the one that was stored last. */
     public Optional<HsmObject> certificate(HsmObject key) {
         return shown(key, Cko.CKO_CERTIFICATE);
     }
@@ -42,19 +42,19 @@ public final class PartLookup {
         List<HsmObject> parts = fitting(key, objectClass).stream()
                 .filter(part -> Version.isHidden(key) || !Version.isHidden(part))
                 .toList();
-        // Finding the owners takes time in a listing, and only matters if there is a choice.
+        // Look for the owners only if there is a choice, because that slows a listing down.
         List<HsmObject> own = parts.size() > 1
                 ? parts.stream().filter(part -> isOwn(part, key)).toList()
                 : parts;
         return (own.isEmpty() ? parts : own).stream().reduce((older, newer) -> newer);
     }
 
-    /** The parts that belong to this key and to no other, oldest first. */
+    /** Returns the parts that belong to this key and to no other, oldest first. */
     List<HsmObject> own(HsmObject key) {
         return fitting(key).stream().filter(part -> isOwn(part, key)).toList();
     }
 
-    /** How many certificates of its own programs see beside a key. */
+    /** Returns the number of certificates that belong to this key alone and are not hidden. */
     long certificates(HsmObject key) {
         return fitting(key, Cko.CKO_CERTIFICATE).stream()
                 .filter(part -> !Version.isHidden(part) && isOwn(part, key))
@@ -65,7 +65,7 @@ public final class PartLookup {
         return owners(part).stream().allMatch(owner -> owner.id().equals(key.id()));
     }
 
-    /** The parts of the key and of its copies. */
+    /** Returns the parts that have this key's CKA_ID and public key, including those that belong to its copies. */
     List<HsmObject> fitting(HsmObject key) {
         return fitting(key, NamedKey::isPart);
     }
@@ -82,7 +82,7 @@ public final class PartLookup {
                 : List.of();
     }
 
-    /** The private keys that a public key or a certificate belongs to. */
+    /** Returns the private keys that a public key or a certificate belongs to. */
     public List<HsmObject> owners(HsmObject part) {
         List<HsmObject> keys = sameId(part).stream()
                 .filter(key -> key.objectClass() == Cko.CKO_PRIVATE_KEY && fits(part, key))
@@ -92,14 +92,17 @@ public final class PartLookup {
         return named.isEmpty() ? keys : named;
     }
 
-    /** The name's public keys and certificates that belong to no key. */
+    /** Returns the name's public keys and certificates that belong to no private key. */
     public List<HsmObject> loose(NamedKey key) {
         return key.objects().stream()
                 .filter(part -> NamedKey.isPart(part) && owners(part).isEmpty())
                 .toList();
     }
 
-    /** The loose parts that programs find under a key's name, although they are for another key. */
+    /**
+     * Returns the parts that have a key's plain label but belong to no private key, and match none of its versions.
+     * Programs find them under the name although they are for another key.
+     */
     List<HsmObject> strays(NamedKey key) {
         Set<PublicKeyBits> own = key.versions().stream()
                 .map(version -> PublicKeyBits.of(version.key()))

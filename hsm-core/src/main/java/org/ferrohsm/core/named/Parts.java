@@ -15,7 +15,10 @@ import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.crypto.object.KeyStatus;
 import org.ferrohsm.crypto.object.VersionId;
 
-/** Keeps a version's public key and certificate with it, unless a copy shares them (invariant 3). */
+/**
+ * Makes a version's public key and certificate follow it when it is relabelled, hidden, restored or destroyed, or
+ * changes its state (invariant 3). Parts that a copy shares follow only the state.
+ */
 final class Parts {
     private final Draft draft;
     private final KeyChange change;
@@ -46,7 +49,7 @@ final class Parts {
         }
     }
 
-    /** Leaves out a certificate that the change replaces. */
+    /** Returns the parts that belong to this key alone, except a certificate that the change replaces. */
     private List<HsmObject> own(HsmObject key) {
         return draft.parts.own(key).stream()
                 .filter(part -> !change.deletes(part)
@@ -56,7 +59,10 @@ final class Parts {
                 .toList();
     }
 
-    /** Only the SO can change a trusted certificate. */
+    /**
+     * Returns whether a user can change an object. It must be modifiable and must not be a trusted certificate, which
+     * only the SO can change.
+     */
     static boolean isChangeable(HsmObject part) {
         return part.attributes().flag(Cka.CKA_MODIFIABLE) && !isTrustedCertificate(part);
     }
@@ -65,7 +71,10 @@ final class Parts {
         return !part.isKey() && part.attributes().flag(Cka.CKA_TRUSTED);
     }
 
-    /** All copies share a state, so their public keys follow too. */
+    /**
+     * Gives a public key the new state of its private key. This includes the public keys of copies, because all copies
+     * share one state.
+     */
     private void move(Step step, HsmObject part) {
         KeyState state = KeyStatus.ofValue(change.after(part)).state();
         if (part.isKey() && !Version.isHidden(part) && follows(step, part, state)) {
@@ -84,7 +93,10 @@ final class Parts {
         return Moves.origins(Transition.valueOf(step.action.name()), part).contains(state);
     }
 
-    /** Java and NSS find a key through its certificate's label. One that has a label of its own keeps it. */
+    /**
+     * Gives a part the new label of its key, because Java and NSS find a key through the label of its certificate. A
+     * certificate whose label differed from the key's keeps it.
+     */
     private void relabel(Step step, HsmObject part) {
         HsmObject key = step.object();
         if (!part.isKey() && !Version.labelOf(part).equals(Version.labelOf(key))) {
@@ -142,7 +154,8 @@ final class Parts {
         }
         change.update(part, KeyStatus.revealed(change.after(part)));
         step.parts.add(part);
-        // A copy may have changed the state of the value while this version was hidden.
+        // Give the public key the present state of the value, which a change to a copy may have altered while this
+        // version was hidden.
         KeyStatus value = change.status(key);
         KeyStatus own = change.status(part);
         if (part.isKey()

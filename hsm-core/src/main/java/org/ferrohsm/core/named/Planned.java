@@ -14,15 +14,15 @@ import org.ferrohsm.crypto.object.HsmObject;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored objects as a change would leave them, so that the change can be judged before it is made.
+ * A view of the stored objects as a change would leave them, so that the change can be checked before it is made.
  *
- * @param earlier the objects that it changes or removes, as they are now
- * @param later the objects that it changes or adds, as they will be
+ * @param earlier the objects that the change alters or removes, as they are now
+ * @param later the objects that the change alters or adds, as they will be
  */
 record Planned(Map<UUID, HsmObject> earlier, Map<UUID, HsmObject> later) {
     static final Planned NOTHING = new Planned(Map.of(), Map.of());
 
-    /** {@code before} is null for a new object. */
+    /** Returns the view for a change of one object. {@code before} is null if the object is new. */
     static Planned of(@Nullable HsmObject before, HsmObject after) {
         return new Planned(before == null ? Map.of() : Map.of(before.id(), before), Map.of(after.id(), after));
     }
@@ -40,12 +40,12 @@ record Planned(Map<UUID, HsmObject> earlier, Map<UUID, HsmObject> later) {
         return all;
     }
 
-    /** A stored object afterwards; empty if it is removed. */
+    /** Returns a stored object as it will be after the change, or empty if the change removes it. */
     Optional<HsmObject> after(HsmObject stored) {
         return touches(stored) ? Optional.ofNullable(later.get(stored.id())) : Optional.of(stored);
     }
 
-    /** An object as it is now; empty if it is new. */
+    /** Returns an object as it is now, or empty if the change adds it. */
     Optional<HsmObject> before(HsmObject object) {
         return touches(object) ? Optional.ofNullable(earlier.get(object.id())) : Optional.of(object);
     }
@@ -54,7 +54,10 @@ record Planned(Map<UUID, HsmObject> earlier, Map<UUID, HsmObject> later) {
         return earlier.containsKey(object.id()) || later.containsKey(object.id());
     }
 
-    /** What a lookup will find that has found {@code stored}. Objects that only match afterwards come last. */
+    /**
+     * Returns what a lookup of these templates will find after the change, given that it now finds {@code stored}.
+     * Objects that match only after the change come last.
+     */
     List<HsmObject> answer(List<HsmObject> stored, Template... templates) {
         if (earlier.isEmpty() && later.isEmpty()) {
             return stored;

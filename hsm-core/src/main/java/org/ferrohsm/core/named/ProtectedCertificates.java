@@ -23,13 +23,18 @@ import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.crypto.object.HsmObject;
 
 /**
- * Finds the protected key that a certificate matters to. Programs look a key's certificate up by label, by CKA_ID or by public key,
- * and its issuers by name, so this goes by what the certificate says, wherever it is stored.
+ * Finds the protected key that a certificate belongs to, or in whose certificate chain it could appear.
+ *
+ * <p>Programs look up a key's certificate by label, by CKA_ID or by public key, and its issuers by name. So this class
+ * goes by the certificate's content, whatever label and CKA_ID it is stored under.
  *
  * @param arriving the keys that the same change stores or alters, as they will be
  */
 record ProtectedCertificates(TokenAccess access, ValueIndex index, PolicyDocument policy, List<HsmObject> arriving) {
-    /** A protected key, and whether the certificate is its own, or has the name of one of its issuers. */
+    /**
+     * A protected key that a certificate affects. {@code isOwn} is true if the certificate is the key's own, and false
+     * if it has the name of one of the key's issuers.
+     */
     record Holder(HsmObject key, boolean isOwn) {}
 
     static boolean areAdministered(PolicyDocument policy) {
@@ -56,14 +61,14 @@ record ProtectedCertificates(TokenAccess access, ValueIndex index, PolicyDocumen
                 .flatMap(id -> ValueIndex.open(access, id).stream());
         Stream<HsmObject> byValue =
                 Stream.concat(stored, arriving.stream()).filter(key -> bits.matches(PublicKeyBits.of(key)));
-        // An RSA key without its public exponent is paired by its label. The oldest makes a repeated call ask for the
-        // same.
+        // PartLookup adds RSA keys without a public exponent, which can only be paired by label. Choose the oldest key,
+        // so that a repeated call makes the same request.
         return Stream.concat(byValue, new PartLookup(access).owners(certificate).stream())
                 .filter(this::protects)
                 .min(Comparator.comparing(HsmObject::id));
     }
 
-    /** A protected key whose chain has an issuer with this certificate's name. */
+    /** Returns a protected key whose certificate chain has an issuer with this certificate's subject name. */
     private Optional<HsmObject> below(HsmObject certificate) {
         Deque<X500Principal> issuers = new ArrayDeque<>(namesOf(certificate));
         Set<X500Principal> seen = new HashSet<>(issuers);
@@ -86,7 +91,10 @@ record ProtectedCertificates(TokenAccess access, ValueIndex index, PolicyDocumen
         return Optional.empty();
     }
 
-    /** Nothing makes CKA_SUBJECT agree with the value, and programs search by it. */
+    /**
+     * Returns the subject in the certificate itself, and the one in CKA_SUBJECT. Nothing forces the two to agree, and
+     * programs search by CKA_SUBJECT.
+     */
     private static List<X500Principal> namesOf(HsmObject certificate) {
         Stream<X500Principal> stated;
         try {

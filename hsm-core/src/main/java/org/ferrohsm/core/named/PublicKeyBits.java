@@ -9,13 +9,19 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.crypto.object.HsmObject;
 
-/** The key in a SubjectPublicKeyInfo. Unlike the whole, it is the same in a certificate that names the algorithm differently. */
+/**
+ * The {@code subjectPublicKey} field of a SubjectPublicKeyInfo, used to compare public keys. Unlike the whole
+ * structure, it is equal even if a certificate identifies the algorithm differently.
+ */
 record PublicKeyBits(String hex) {
     static final PublicKeyBits NONE = new PublicKeyBits("");
 
     private static final int LONG_FORM = 0x80;
 
-    /** Those of a public key, a private key or a certificate; {@link #NONE} if the object does not tell. */
+    /**
+     * Returns the bits of a public key, a private key or a certificate, or {@link #NONE} if the object does not contain
+     * them.
+     */
     static PublicKeyBits of(HsmObject object) {
         return object.prepared(
                 PublicKeyBits.class,
@@ -37,7 +43,10 @@ record PublicKeyBits(String hex) {
         return end < info.length ? new PublicKeyBits(HexFormat.of().formatHex(info, (int) end, info.length)) : NONE;
     }
 
-    /** Where the content of the DER element at {@code at} begins, or the end of the bytes. */
+    /**
+     * Returns the offset of the content of the DER element that starts at {@code at}. A truncated or overlong header
+     * gives an offset at or beyond the end of {@code der}.
+     */
     private static int content(byte[] der, int at) {
         if (at + 1 >= der.length) {
             return der.length;

@@ -10,7 +10,10 @@ import org.ferrohsm.core.service.OpenPgpEnding;
 import org.ferrohsm.core.service.OpenPgpRows;
 import org.ferrohsm.crypto.object.HsmObject;
 
-/** Has a change say which OpenPGP keys it ends (invariant 4). A job is refused instead, since nobody would read that in time. */
+/**
+ * Adds a remark to a change for each unrevoked OpenPGP key that the change puts out of use (invariant 4). A job is
+ * refused instead, because nobody would read the remark in time.
+ */
 final class PublishedKeys {
     private static final List<Action> SPARING_COPIES = List.of(Action.ARCHIVE, Action.TRASH, Action.DESTROY);
 
@@ -27,7 +30,7 @@ final class PublishedKeys {
         if (ending.isEmpty()) {
             return;
         }
-        // A copy is no excuse, because the job may reach that in the same transaction.
+        // Refuse a job even if the key has a copy, because the job may remove the copy in the same transaction.
         if (draft.authority == Authority.JOB) {
             throw Fault.ACTION_PROHIBITED.because("a job does not end a published key (" + ending.get()
                     + "): "
@@ -44,7 +47,10 @@ final class PublishedKeys {
         }
     }
 
-    /** Copies share a certificate, so one that is left can do all that the key did. */
+    /**
+     * Returns whether a copy of the key stays usable after the change. Copies share one OpenPGP certificate, so a
+     * remaining copy can do all that the key did.
+     */
     private static boolean hasStayingCopy(Draft draft, HsmObject key, Action action) {
         return draft.named.copiesOf(draft.session, key).stream()
                 .anyMatch(copy -> !Version.isHidden(copy)

@@ -12,11 +12,14 @@ import org.ferrohsm.core.service.ClientRights;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.object.HsmObject;
 
-/** A remote client's changes by name, which Java's key store makes. They need the rights of the PKCS#11 calls with the same effects. */
+/**
+ * Checks the changes by name that a remote client makes through Java's key store. Each needs the rights that the
+ * PKCS#11 calls with the same effects would need.
+ */
 final class RemoteChanges {
     private RemoteChanges() {}
 
-    /** Refuses what PKCS#11 has no call for. */
+    /** Refuses a remote client the kinds of change for which PKCS#11 has no call. */
     static void requireKind(Session session, NamedChange change) {
         boolean possible = switch (change.kind()) {
             case GENERATE, CREATE, KEEP, DESTROY, CERTIFY, STORE_CERTIFICATE -> true;
@@ -56,7 +59,8 @@ final class RemoteChanges {
             case DESTROY, TRASH, UNCERTIFY -> requireDestroy(rights, session, object);
             case CERTIFY -> {
                 rights.require(session, AuditAction.OBJECT_CREATE, object, Right.CREATE, "storing a certificate");
-                // A replaced certificate that another chain needs is not deleted, but loses its label.
+                // A replaced certificate that another certificate chain needs is not deleted, but loses its label. That
+                // needs the right to destroy it too.
                 step.parts.stream()
                         .filter(part -> !isSharedIssuer(part) && isSharedIssuer(part.seenAs(draft.change.after(part))))
                         .forEach(part -> requireDestroy(rights, session, part));

@@ -17,7 +17,10 @@ import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.VersionId;
 import org.jspecify.annotations.Nullable;
 
-/** The attributes that limit the use of a key, and must also limit its value under any other name. */
+/**
+ * Extracts and combines the attributes that limit the use of a key. They must also limit the key's value if that is
+ * stored under another name.
+ */
 final class Restrictions {
     private static final List<Long> PERMITS = List.of(
             Cka.CKA_SIGN,
@@ -43,7 +46,10 @@ final class Restrictions {
 
     private Restrictions() {}
 
-    /** Which key it is, and what rules look at: its class, name, number, CKA_ID and tags. */
+    /**
+     * Returns the attributes that identify a key and by which rules select it: its class, name, number, CKA_ID and
+     * tags.
+     */
     static AttributeSet identity(AttributeSet key) {
         return some(key, Stream.of(Cka.CKA_CLASS, Cka.CKA_ID, PolicyTags.ATTRIBUTE))
                 .put(Cka.CKA_LABEL, AttributeValue.of(VersionId.family(key)))
@@ -51,7 +57,7 @@ final class Restrictions {
                 .build();
     }
 
-    /** The attributes of a key that say what it is, with those that restrict it. */
+    /** Returns the attributes that restrict a key, together with those of {@link #identity}. */
     static AttributeSet of(AttributeSet key) {
         return some(key, Stream.of(PERMITS, DEMANDS, LIMITS).flatMap(List::stream))
                 .putAll(identity(key))
@@ -64,7 +70,10 @@ final class Restrictions {
         return some;
     }
 
-    /** A key's attributes, with the restrictions of {@code former} as well. */
+    /**
+     * Returns a key's attributes with the restrictions of {@code former} added. If the two have different classes, only
+     * the tags are added.
+     */
     static AttributeSet with(AttributeSet key, AttributeSet former) {
         AttributeSet.Builder both = withTags(key, PolicyTags.of(former)).toBuilder();
         if (key.number(Cka.CKA_CLASS, -1) != former.number(Cka.CKA_CLASS, -1)) {
@@ -83,7 +92,9 @@ final class Restrictions {
         return both.build();
     }
 
-    /** Whether a copy has a use or dates that {@code key} does not have, or can be wrapped by more keys. */
+    /**
+     * Returns whether a copy has a use that {@code key} lacks, is valid on more dates, or can be wrapped by more keys.
+     */
     static boolean permitsMore(AttributeSet copy, AttributeSet key) {
         AttributeSet both = with(copy, key);
         return Stream.concat(
@@ -91,7 +102,10 @@ final class Restrictions {
                 .anyMatch(type -> !Objects.equals(copy.get(type), both.get(type)));
     }
 
-    /** A key with tags must be sensitive. */
+    /**
+     * Returns a key's attributes with more tags. If that adds a tag, it also sets CKA_SENSITIVE, because a key with
+     * tags must be sensitive.
+     */
     static AttributeSet withTags(AttributeSet key, Set<String> more) {
         Set<String> tags = PolicyTags.of(key);
         return tags.addAll(more)

@@ -11,11 +11,14 @@ import org.ferrohsm.core.admin.NamedKeyOperations.Action;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KmipKey;
 
-/** Takes its KMIP Name from a key that comes back, if another has that by now. The client still finds the key by its id. */
+/**
+ * Removes the KMIP Name from a key that is restored or recovered, if another key has that Name by now. The client can
+ * still find the key by its id.
+ */
 final class ReturningNames {
     private ReturningNames() {}
 
-    /** For the keys that leave the trash. */
+    /** Removes the Names that are in use from the keys that the change restores from the trash. */
     static void yieldTaken(Draft draft) {
         Set<List<String>> returning = new HashSet<>();
         for (Step step : draft.steps(Action.RESTORE)) {
@@ -28,9 +31,11 @@ final class ReturningNames {
     }
 
     /**
-     * The key's Name, if it cannot keep that. The halves of a pair can share one.
+     * Returns the key's KMIP Name if another key has it, and otherwise empty. The two halves of a key pair can share a
+     * Name.
      *
-     * @param returning the clients and Names of the keys that come back with it, to which its own are added
+     * @param returning the pairs of client and Name of the other keys that come back in the same change. This key's
+     *     pair is added to it
      */
     static Optional<String> taken(Draft draft, HsmObject key, Set<List<String>> returning) {
         KmipNames names = draft.named.kmipNames();

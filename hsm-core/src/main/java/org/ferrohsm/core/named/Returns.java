@@ -28,7 +28,7 @@ import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.VersionId;
 
-/** Plans the return of lost keys to one name, with their public keys and certificates. */
+/** Plans the recovery of lost keys, with their public keys and certificates, under one name. */
 final class Returns {
     private final KeyRecovery recovery;
     private final Draft draft;
@@ -36,7 +36,10 @@ final class Returns {
     private final Set<List<String>> kmipNames;
     private final Set<Long> numbers = new HashSet<>();
 
-    /** {@code kmipNames} is shared by all names in a change. */
+    /**
+     * Creates the planner for the name of {@code draft}. The planners of all names in one recovery share
+     * {@code kmipNames}, so that no two recovered keys get the same KMIP Name.
+     */
     Returns(KeyRecovery recovery, Draft draft, Set<List<String>> kmipNames) {
         this.recovery = recovery;
         this.draft = draft;
@@ -44,7 +47,10 @@ final class Returns {
         this.kmipNames = kmipNames;
     }
 
-    /** Why a key cannot come back to a name. */
+    /**
+     * Returns why a lost key cannot be recovered under a name, or empty if it can. {@code more} has the tags that the
+     * name would add to the key.
+     */
     static Optional<HsmException> obstacle(
             NamedKey name, LostKey lost, Optional<ActivePolicy> policy, Set<String> more) {
         AttributeSet tagged = Restrictions.withTags(lost.key().attributes(), more);
@@ -62,8 +68,10 @@ final class Returns {
     }
 
     /**
-     * @param lost lowest number first
-     * @param source finds objects as if the token had those of the source
+     * Adds the recovery of these versions to the draft.
+     *
+     * @param lost the versions, lowest number first
+     * @param source finds objects as if the token also had those of the source
      */
     void plan(List<LostKey> lost, Rows source) {
         Numbers.requireNoVersionLabel(draft, key.name());
@@ -88,7 +96,10 @@ final class Returns {
         }
     }
 
-    /** It must not take the place of a key that was made after it. */
+    /**
+     * Returns whether a recovered key becomes the current version. It must not displace a key that was created after
+     * it.
+     */
     private boolean becomesCurrent(LostKey lost, Optional<Reservation> reserved) {
         long created = Identities.created(lost.key().id()).orElse(0L);
         return key.name().isEmpty()
@@ -134,7 +145,10 @@ final class Returns {
                 .ifPresent(certificate -> Certificates.certify(draft, secret, new Chains(source).of(certificate)));
     }
 
-    /** It follows its key in all that the source could have wrong. */
+    /**
+     * Stores the public key of a recovered private key. Its label, CKA_ID, origin and state are taken from the private
+     * key, because the source could have them wrong.
+     */
     private HsmObject publicKey(HsmObject half, HsmObject secret) {
         AttributeSet own = secret.attributes();
         AttributeSet.Builder attributes =
@@ -150,7 +164,10 @@ final class Returns {
         return insert(half, half.version() + secret.version(), after, ReturningNames.taken(draft, half, kmipNames));
     }
 
-    /** Its version is a new one, so that no process takes it for an object that it has kept open. */
+    /**
+     * Stores a recovered object. Its row gets a new version, so that no process mistakes it for the old object, which
+     * the process may still have open.
+     */
     private HsmObject insert(HsmObject found, long version, AttributeSet attributes, Optional<String> takenName) {
         HsmObject object = draft.change.own(found.recovered(
                 version, takenName.isPresent() ? draft.named.kmipNames().withoutName(attributes) : attributes));

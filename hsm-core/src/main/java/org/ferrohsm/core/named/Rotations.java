@@ -14,11 +14,18 @@ import org.ferrohsm.crypto.object.SharedKey;
 import org.ferrohsm.crypto.object.VersionId;
 import org.ferrohsm.crypto.object.VersionSettings;
 
-/** Adds a key's next version and retires older ones, within what the caller's authority covers. */
+/**
+ * Plans the addition of a key's next version and the retirement of older ones, and refuses what the caller's
+ * {@link Authority} does not cover.
+ */
 final class Rotations {
     private Rotations() {}
 
-    /** @param retires whether the active versions are retired; otherwise they stay in use, as in Vault */
+    /**
+     * Generates the key's next version.
+     *
+     * @param retires whether the active versions are retired; otherwise they stay in use, as in Vault
+     */
     static void rotate(Draft draft, boolean retires) {
         HsmObject model = model(draft);
         if (SharedKey.is(model.attributes())) {
@@ -35,8 +42,8 @@ final class Rotations {
         if (draft.change.status(model).state() == KeyState.ACTIVE) {
             requireCovered(draft, model, model);
         }
-        // A suspended or compromised version keeps its state: retiring it would allow more.
-        // So does one that a KMIP client has created, because the client never learns of the next.
+        // A suspended or compromised version keeps its state, because retiring it would allow more uses. A version that
+        // a KMIP client has created or edited keeps its state too, because the client never learns of the next version.
         List<HsmObject> retired = retires
                 ? active(draft, draft.key.visible()).stream()
                         .filter(key -> !KmipKey.isKnownToClient(key.attributes()))
@@ -47,7 +54,10 @@ final class Rotations {
         retired.forEach(key -> retire(draft, key));
     }
 
-    /** Under a policy, only its administration can give a name that is in use a version that somebody knows. */
+    /**
+     * Refuses a client's import of a new version for a name that is in use, if there is a policy or the key has tags.
+     * Somebody may know the value of an imported key, so only the administration can approve it as the next version.
+     */
     static void requireImportable(Draft draft) {
         if (draft.key.visible().stream()
                 .anyMatch(version ->
@@ -63,7 +73,8 @@ final class Rotations {
                 .filter(version -> version.number() < number)
                 .toList();
         for (Version version : older) {
-            // Retiring it would let it decrypt again, and leaving it would let `key resume` undo the minimum.
+            // Refuse a suspended version. Retiring it would let it decrypt again, and leaving it suspended would let
+            // `key resume` make it active below the minimum version.
             if (Additions.mayBeInUse(version.key())
                     && draft.change.status(version.key()).state() == KeyState.SUSPENDED) {
                 throw Fault.ACTION_PROHIBITED.because(
@@ -94,7 +105,7 @@ final class Rotations {
                 .toList();
     }
 
-    /** The version that the next one takes after. */
+    /** Returns the version whose attributes the next version copies. */
     private static HsmObject model(Draft draft) {
         NamedKey key = draft.key;
         if (key.name().isEmpty()) {
@@ -124,8 +135,11 @@ final class Rotations {
     }
 
     /**
-     * Refuses what a standing approval does not cover. A key that derives would lose its data. Whoever imports a value chooses its
-     * tags and its name, and could use them to retire somebody else's key with that value.
+     * Refuses to let a client or a job rotate or retire a key where a permission given in advance is not enough.
+     *
+     * <p>One case is a key that can derive: a retired key cannot, so the data that depends on it would be lost.
+     * Another, under a policy, is an imported key: whoever imports a value chooses its tags and name, and could use
+     * them to retire somebody else's key with that value. A job is also refused if the versions have different tags.
      */
     private static void requireCovered(Draft draft, HsmObject key, HsmObject model) {
         boolean derives = key.attributes().flag(Cka.CKA_DERIVE);

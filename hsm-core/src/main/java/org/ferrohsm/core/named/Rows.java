@@ -32,7 +32,10 @@ import org.ferrohsm.store.api.ObjectPosition;
 import org.ferrohsm.store.api.StoreReader;
 import org.jspecify.annotations.Nullable;
 
-/** Looks up stored objects, hidden ones too, and remembers each answer so that a transaction can check that it still holds. */
+/**
+ * Looks up stored objects, including those in the key archive and the trash. It remembers the result of each lookup, so
+ * that a transaction can check that the result still holds.
+ */
 final class Rows {
     private static final int PAGE = 1000;
     private static final int MAX_ATTEMPTS = 16;
@@ -50,7 +53,10 @@ final class Rows {
         this(access, Map.of());
     }
 
-    /** {@code prefetched} is from {@link #fetch}, and counts until one of its objects is found to have changed. */
+    /**
+     * Creates a lookup that starts from the results of {@link #fetch}. A prefetched result is used unless one of its
+     * objects turns out to have changed.
+     */
     Rows(TokenAccess access, Map<Template, List<ObjectPosition>> prefetched) {
         this(access, prefetched, Planned.NOTHING, access.confinement());
     }
@@ -66,12 +72,18 @@ final class Rows {
         this.confinement = confinement;
     }
 
-    /** Finds what a change would leave, also what a remote client does not see. */
+    /**
+     * Returns a lookup that finds objects as a change would leave them, including those that a remote client may not
+     * see.
+     */
     static Rows after(TokenAccess access, Planned planned) {
         return new Rows(access, Map.of(), planned, Confinement.NONE);
     }
 
-    /** Answers many questions in one transaction. Where nothing is hidden, each takes one query instead of two. */
+    /**
+     * Looks up many templates in one transaction. Each normally takes two queries, for visible and for hidden objects.
+     * With more than two templates, the second query is skipped if the token has no hidden object.
+     */
     static Map<Template, List<ObjectPosition>> fetch(TokenAccess access, Collection<Template> templates) {
         TokenKeys keys = access.keys();
         if (templates.size() <= 2) {
@@ -101,12 +113,15 @@ final class Rows {
         return Template.builder().put(attribute, value).build();
     }
 
-    /** What matches one of the templates at one moment, oldest first. They can only have attributes that the index covers. */
+    /**
+     * Returns the objects that match any of the templates at one moment, oldest first. The templates can only have
+     * attributes that the index covers.
+     */
     List<HsmObject> find(Template... templates) {
         return findAll(templates).stream().filter(confinement::sees).toList();
     }
 
-    /** Like {@link #find}, with what a remote client does not see. */
+    /** Returns the matching objects as {@link #find} does, but includes those that a remote client may not see. */
     List<HsmObject> findAll(Template... templates) {
         List<HsmObject> known = found.get(List.of(templates));
         for (int attempt = 1; known == null; attempt++) {
@@ -126,7 +141,7 @@ final class Rows {
         return planned.answer(known, templates);
     }
 
-    /** Null if an object has changed since it was found. */
+    /** Opens the objects of these rows, oldest first. Returns null if one has changed since it was found. */
     private @Nullable List<HsmObject> open(Collection<List<ObjectPosition>> lists) {
         boolean seesPrivate = access.seesPrivate();
         Map<Long, HsmObject> objects = new TreeMap<>();
@@ -158,7 +173,9 @@ final class Rows {
         return true;
     }
 
-    /** Why a private or secret key with this label could not be opened, if {@link #find} has met one. */
+    /**
+     * Returns why a private or secret key with this label could not be opened, if {@link #find} has met a damaged one.
+     */
     Optional<HsmException> damage(String label) {
         if (damaged.isEmpty() || !confinement.sees(label)) {
             return Optional.empty();
@@ -173,12 +190,12 @@ final class Rows {
                 .findFirst();
     }
 
-    /** The answers so far. */
+    /** Returns the rows that each template has found so far. */
     Map<Template, List<ObjectPosition>> answers() {
         return Map.copyOf(answers);
     }
 
-    /** The matching rows, hidden ones last. */
+    /** Returns the rows that match a template, hidden ones last. */
     static List<ObjectPosition> positions(StoreReader tx, TokenKeys keys, Template visible) {
         Template hidden = visible.toBuilder()
                 .put(KeyStatus.HIDDEN, AttributeValue.empty())

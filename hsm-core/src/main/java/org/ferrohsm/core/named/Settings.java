@@ -18,14 +18,20 @@ import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.crypto.object.SharedKey;
 import org.ferrohsm.crypto.object.VersionSettings;
 
-/** The minimum version for decryption, and the period of automatic rotation. Both can be undone. */
+/**
+ * Plans changes to two settings of a key: the minimum version for decryption, and the period of automatic rotation.
+ * Changes to both can be undone.
+ */
 public final class Settings {
     private static final Duration SHORTEST = Duration.ofHours(1);
     private static final Duration LONGEST = Duration.ofDays(36_500);
 
     private Settings() {}
 
-    /** Disables the versions below a number, and enables the others. A hidden version must not undercut it when it comes back. */
+    /**
+     * Disables the versions below {@code number} that have CKA_PRIVATE, and enables those from {@code number} on. This
+     * includes hidden versions, so that one that is restored cannot get around the minimum.
+     */
     static void disableBelow(Draft draft, long number) {
         for (Version version : draft.key.versions()) {
             HsmObject key = version.key();
@@ -57,7 +63,10 @@ public final class Settings {
         }
     }
 
-    /** The attributes of a new version with the settings that were asked for, or else the period of the version that it follows. */
+    /**
+     * Returns the attributes of a new version with the requested settings. If the version that it replaces has a
+     * rotation period, the new one gets that period instead of any requested one, unless it is a shared key.
+     */
     static AttributeSet ofNew(Draft draft, AttributeSet version) {
         AttributeSet asked = version.toBuilder().putAll(draft.settings).build();
         requireSchedulable(draft, asked, VersionSettings.rotateAfter(asked));
@@ -69,7 +78,11 @@ public final class Settings {
                 : asked.toBuilder().put(VersionSettings.ROTATE_AFTER, inherited).build();
     }
 
-    /** A key that follows a derived version is derived too, with both its halves. Otherwise all contexts would share it. */
+    /**
+     * Makes a new private, secret or public key a derived key if the version that it replaces is one. A derived key, as
+     * in Vault's transit API, is used only through the keys that are derived from it for each context. Otherwise all
+     * contexts would share the new version.
+     */
     static HsmObject derivedAlike(Draft draft, HsmObject key) {
         HsmObject model = draft.replaced.orElse(key);
         AttributeValue wanted = model.attributes().get(Cka.CKA_ALLOWED_MECHANISMS);
@@ -100,7 +113,7 @@ public final class Settings {
         });
     }
 
-    /** Why a key's period does not apply at present. */
+    /** Returns why a key cannot be rotated automatically at present, or empty if it can. */
     public static Optional<String> objection(NamedKeys named, Session session, HsmObject key) {
         return objection(
                         Optional.ofNullable(
@@ -113,12 +126,18 @@ public final class Settings {
         return objection(draft.policy, key.attributes()).or(() -> inactive(draft.change.state(key)));
     }
 
-    /** A new version would end an emergency stop. */
+    /**
+     * Returns an objection unless the newest version is active. A new version of a suspended key would end the
+     * emergency stop.
+     */
     private static Optional<String> inactive(KeyState state) {
         return state == KeyState.ACTIVE ? Optional.empty() : Optional.of("its newest version is " + state);
     }
 
-    /** A period does no more than the client that set it could do now without asking. */
+    /**
+     * Returns why the policy or the key's attributes rule out automatic rotation. A rotation period must do no more
+     * than the client that set it could do now without approval.
+     */
     private static Optional<String> objection(Optional<ActivePolicy> policy, AttributeSet key) {
         if (policy.filter(activePolicy -> activePolicy.policy().administered().contains(GovernedOperation.ROTATE))
                 .isPresent()) {

@@ -21,14 +21,22 @@ import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.SharedKey;
 
-/** Writes the front's keys and the co-signers' shares. A dealing has its own approval, so these changes ask for none but that of {@link #mark}. */
+/**
+ * Stores and changes shared keys on their front, and their shares on the co-signers.
+ *
+ * <p>A dealing, which distributes the shares, has its own approval. So these changes need no other than the one that
+ * {@link #mark} spends, unless {@link #add} gives a name on the front its first key, which counts as a user's change.
+ */
 public record SharedVersions(NamedKeys named) {
-    /** Stores a new version under its label. The private key is the last object, and is closed with the others. */
+    /**
+     * Stores a new version under the label {@code name}. The private key is the last of {@code objects}, and this
+     * method closes them all.
+     */
     public void add(Session session, String name, List<HsmObject> objects, boolean retires) {
         try {
             NamedKey key = NamedKey.read(session.access(), name);
-            // A member has joined with its administration's approval, and the front has marked the version that is
-            // replaced.
+            // The change is approved already on a co-signer, whose administration approved joining, and on a front that
+            // has marked the version which is replaced.
             boolean approved = SharedKey.isShare(objects.get(objects.size() - 1))
                     || key.current().isPresent();
             named.apply(session, approved ? Authority.CHANGE : Authority.USER, key, Change.addShared(objects, retires));
@@ -37,7 +45,10 @@ public record SharedVersions(NamedKeys named) {
         }
     }
 
-    /** Puts a key's next epoch in place of its secrets, and takes {@code secrets} over. */
+    /**
+     * Replaces a key's attributes and secrets with those of its next epoch, that is, the next generation of its shares.
+     * This method becomes responsible for closing {@code secrets}.
+     */
     public void replace(
             Session session, HsmObject key, AttributeSet attributes, SecretAttributes secrets, String text) {
         TokenAccess access = session.access();
@@ -48,7 +59,7 @@ public record SharedVersions(NamedKeys named) {
         }
     }
 
-    /** Removes the share of a member that has left. */
+    /** Removes the share of a co-signer that has left the group. */
     public void remove(Session session, HsmObject share, String text) {
         TokenAccess access = session.access();
         access.writer()
@@ -57,7 +68,10 @@ public record SharedVersions(NamedKeys named) {
         access.changed(ref(share), true);
     }
 
-    /** Spends the approval to split or to replace a key, and notes that in the key, so that an interrupted dealing needs no second one. */
+    /**
+     * Spends the approval to split or to replace a key, and records that in the key's attributes, so that an
+     * interrupted dealing needs no second approval.
+     */
     public void mark(Session session, HsmObject key, GovernedOperation operation, byte[] group, String text) {
         if (Arrays.equals(key.attributes().bytes(SharedKey.DEALING), group)) {
             return;

@@ -11,23 +11,30 @@ import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyState;
 import org.jspecify.annotations.Nullable;
 
-/** One effect of a change: what happens to a version, to a copy of it, or to a part by itself. */
+/**
+ * One effect of a change: what happens to a version, to a copy of a version, or to a public key or certificate by
+ * itself.
+ */
 final class Step {
     final Action action;
 
-    /** The key that the object belongs to; null for a copy under another name. */
+    /** The named key that the object belongs to; null for a copy under another name. */
     final @Nullable NamedKey key;
 
-    /** As it was before. Null for a key that a preview has not generated. */
+    /**
+     * The affected object, as it was before the change. It is null for a new key in a preview, which generates none.
+     */
     final @Nullable HsmObject object;
 
-    /** 0 for a part. */
+    /** The version's number, or 0 for a public key or certificate. */
     final long number;
 
-    /** What the sentence says after naming the object, such as its new label. */
+    /** What the description says after naming the object, such as its new label. */
     final String detail;
 
-    /** The parts that go along, and those that cannot. */
+    /**
+     * The public keys and certificates that change together with the object. Those that cannot are in {@link #staying}.
+     */
     final List<HsmObject> parts = new ArrayList<>();
 
     final List<HsmObject> staying = new ArrayList<>();
@@ -53,12 +60,18 @@ final class Step {
         return key == null ? NamedKey.nameOf(object()) : key.name();
     }
 
-    /** Whether it resumes a KMIP client's key that is not suspended. The detail then has its state. */
+    /**
+     * Returns whether this step resumes a KMIP client's key that is retired or compromised, not suspended.
+     * {@link #detail} then has that state.
+     */
     boolean undoesRevocation() {
         return action == Action.RESUME && !detail.isEmpty();
     }
 
-    /** The state that this gives to the key's value, and so to all its copies. */
+    /**
+     * Returns the state that this step gives to the key's value, and so to all its copies, or empty if it sets no such
+     * state.
+     */
     Optional<KeyState> valueState() {
         return switch (action) {
             case SUSPEND -> Optional.of(KeyState.SUSPENDED);

@@ -23,9 +23,12 @@ import org.ferrohsm.crypto.object.Note;
 import org.ferrohsm.crypto.object.ObjectResolver;
 import org.ferrohsm.crypto.object.ObjectSchema;
 
-/** Generates a key like an existing one: same type, size, uses and restrictions. */
+/** Generates a key that has the same type, size, uses and restrictions as an existing one. */
 public final class Successors {
-    /** What belongs to one version, although a template may set it. */
+    /**
+     * The attributes that are not copied to the next version, because they belong to one version although a template
+     * may set them.
+     */
     private static final Set<Long> OWN = Set.of(
             Cka.CKA_ID,
             Cka.CKA_LABEL,
@@ -35,7 +38,10 @@ public final class Successors {
             Cka.CKA_TRUSTED,
             Cka.CKA_VALUE_BITS);
 
-    /** Taken from the private key, because anybody can create a public key. */
+    /**
+     * The attributes that the new public key takes from the old private key. The old public key is not relied on for
+     * them, because anybody can create a public key.
+     */
     private static final List<Long> DOMAIN = List.of(
             Cka.CKA_EC_PARAMS, Cka.CKA_PARAMETER_SET, Cka.CKA_PRIME, Cka.CKA_SUBPRIME, Cka.CKA_BASE, Cka.CKA_TOKEN);
 
@@ -49,7 +55,10 @@ public final class Successors {
         this.mechanisms = mechanisms;
     }
 
-    /** The new objects, for the caller to close. The private or secret key is the last. */
+    /**
+     * Generates the successor of {@code key}, and returns the new objects, which the caller must close. The private or
+     * secret key is the last.
+     */
     List<HsmObject> generate(Session session, HsmObject key, AttributeSet publicKey, byte[] id) {
         MechanismCall call = MechanismCall.of(generator(key));
         String name = NamedKey.nameOf(key);
@@ -73,7 +82,10 @@ public final class Successors {
                 secret);
     }
 
-    /** A key type's plain generator has the lowest number. */
+    /**
+     * Returns the mechanism that generates keys of this key's type. If there are several, the one with the lowest
+     * number is the type's ordinary generator.
+     */
     private long generator(HsmObject key) {
         return mechanisms.types().stream()
                 .filter(type -> {

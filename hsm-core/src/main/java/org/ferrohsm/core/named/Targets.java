@@ -16,7 +16,7 @@ import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyState;
 
-/** Resolves the target of a change to its objects. */
+/** Resolves the target of a change, which is a label or an object's id, to the objects that it means. */
 final class Targets {
     private static final int MOST_LISTED = 8;
 
@@ -30,7 +30,7 @@ final class Targets {
         this.target = target;
     }
 
-    /** Whether the target is the key's name, and not one of its versions or parts. */
+    /** Returns whether the target is the key's name, and not one of its versions, public keys or certificates. */
     boolean isWholeKey() {
         return target.object().isEmpty()
                 && target.label().equals(key.name())
@@ -56,7 +56,8 @@ final class Targets {
                 switch (transition) {
                     case RECALL -> hidden(KeyState.ARCHIVED);
                     case RESTORE -> hidden(KeyState.TRASHED);
-                    // A repeated purge must not go on to an older version.
+                    // Unlike RESTORE, do not fall back on the only version in the trash. A repeated purge must not go
+                    // on to destroy an older version.
                     case PURGE ->
                         one(object -> object.ownStatus().state() == KeyState.TRASHED, KeyState.TRASHED.toString());
                     case TRASH -> one(object -> object.ownStatus().state() != KeyState.TRASHED, "");
@@ -64,12 +65,19 @@ final class Targets {
                 });
     }
 
-    /** Anybody can suspend a public key alone. If no version is to be resumed, the name means such keys. */
+    /**
+     * Returns {@code toResume} or, if that is empty, the suspended public keys with the target's label. Anybody can
+     * suspend a public key alone, so resuming by name must reach such keys.
+     */
     private List<HsmObject> orPublicKeys(List<HsmObject> toResume) {
         return toResume.isEmpty() ? publicKeys(each -> each.ownStatus().state() == KeyState.SUSPENDED) : toResume;
     }
 
-    /** After a repair, only a public key may be left with the plain label. A change of state by name must reach its private key. */
+    /**
+     * Returns the private key of a public key if the name has it, and otherwise the object itself. After a repair, a
+     * public key may be the only object left with the plain label, and a change of state by name must still reach its
+     * private key.
+     */
     private HsmObject secretHalfOf(HsmObject object) {
         return key.visible().stream()
                 .map(Version::key)
@@ -79,7 +87,10 @@ final class Targets {
                 .orElse(object);
     }
 
-    /** Those that were suspended together with the newest. One that was suspended for a reason of its own stays so. */
+    /**
+     * Returns the versions that resuming by name makes active: those that were suspended at the same time as the
+     * newest. A version that was suspended separately stays suspended.
+     */
     List<HsmObject> toResume() {
         List<HsmObject> suspended = in(KeyState.SUSPENDED, key.visible());
         Optional<Long> since = key.current()
@@ -100,12 +111,17 @@ final class Targets {
                 .toList();
     }
 
-    /** The one object that is neither in the archive nor in the trash. */
+    /**
+     * Returns the one object that the target means among those that are neither in the key archive nor in the trash.
+     */
     HsmObject visible() {
         return one(object -> !Version.isHidden(object), "");
     }
 
-    /** A hidden version loses the plain label when the name is used again, so the name also means the only one in that state. */
+    /**
+     * Returns the archived or trashed object that the target means. A hidden version loses the plain label when the
+     * name is used again, so the name alone also means the only version in that state.
+     */
     private HsmObject hidden(KeyState state) {
         Predicate<HsmObject> fits = object -> object.ownStatus().state() == state;
         if (isWholeKey() && labelled(fits).isEmpty()) {
@@ -150,7 +166,9 @@ final class Targets {
         return found.get(0);
     }
 
-    /** Those that have the label to themselves. */
+    /**
+     * Returns the public keys that have the target's label and pass the test. Callers use them if no version matches.
+     */
     private List<HsmObject> publicKeys(Predicate<HsmObject> fits) {
         return key.objects().stream()
                 .filter(each -> each.objectClass() == Cko.CKO_PUBLIC_KEY

@@ -15,14 +15,20 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
 /**
- * Remembers the names that a stored label has spelt in an unusual way, such as {@code next@99}. No index finds every spelling of a name,
- * so a large token is read whole before such a name is protected.
+ * Records each name for which a label with an unusual spelling has been stored, such as {@code next} for
+ * {@code next@99}. No index finds every spelling of a name, so even a large token is scanned in full before such a name
+ * becomes protected.
  */
 record UnusualLabels(KeyRecords records, UUID token) {
-    /** The labels of the first versions need no record, because they are always looked up. */
+    /**
+     * The labels {@code NAME@1} up to this number need no record, because the check of a new name always looks them up.
+     */
     static final int FIRST_VERSIONS = 8;
 
-    /** What the transaction that stores an object with this label must write. */
+    /**
+     * Returns the writes that record an object's label if it is unusual. They belong in the transaction that stores the
+     * object.
+     */
     Consumer<StoreWriter> noting(HsmObject object) {
         String label = Spellings.of(object);
         List<String> names = Spellings.namesOf(label).stream()

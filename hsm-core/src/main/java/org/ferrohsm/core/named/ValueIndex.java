@@ -23,13 +23,19 @@ import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.crypto.object.HsmObject;
 
-/** Finds stored keys and certificates by their value, and certificates by their issuer. It finds hidden ones too. */
+/**
+ * Finds stored keys and certificates by their value, and certificates by their issuer. It also finds those in the key
+ * archive and the trash.
+ */
 public final class ValueIndex {
     private static final int LEVELS = 3;
 
     private static final int ALL = Integer.MAX_VALUE;
 
-    /** Of an issuer's certificates, one of the newest usually settles the question. */
+    /**
+     * How many of an issuer's newest certificates {@link #anyIssuedBy} tests before it reads them all. One of them
+     * usually passes.
+     */
     private static final int NEWEST = 8;
 
     private final TermIndex index;
@@ -38,7 +44,7 @@ public final class ValueIndex {
         this.index = new TermIndex("", LEVELS, ValueIndex::terms, random);
     }
 
-    /** For each object, the stored ones of its class that have the same value. */
+    /** Returns, for each of {@code objects}, the stored objects of the same class that have the same value. */
     List<List<HsmObject>> withValuesOf(TokenAccess access, List<HsmObject> objects) {
         List<List<UUID>> ids =
                 index.find(access, objects.stream().map(ValueIndex::value).toList(), ALL);
@@ -59,13 +65,19 @@ public final class ValueIndex {
                 .toList();
     }
 
-    /** For the SO: the objects of a class that may have a key's value, or else its public key. */
+    /**
+     * Returns the ids of the objects of a class that may have a key's value or, if the class is not the key's, its
+     * public key. The result includes private objects even for the SO, who cannot see them otherwise.
+     */
     public List<UUID> candidates(TokenAccess access, HsmObject key, long objectClass) {
         return index.candidates(
                 access, objectClass == key.objectClass() ? value(key) : publicKey(objectClass, PublicKeyBits.of(key)));
     }
 
-    /** Whether a certificate that another by this name has issued passes a test, which may be asked about one twice. */
+    /**
+     * Returns whether any certificate with this issuer that is not self-signed passes a test. The test may be called
+     * twice for one certificate.
+     */
     boolean anyIssuedBy(TokenAccess access, X500Principal issuer, Predicate<HsmObject> test) {
         List<Term> term = List.of(issuer(issuer));
         List<UUID> newest = index.find(access, term, NEWEST).get(0);
@@ -74,12 +86,18 @@ public final class ValueIndex {
                         || open(access, index.find(access, term, ALL).get(0)).anyMatch(test));
     }
 
-    /** The certificates with this issuer that are not self-signed. The SO gets private ones too. */
+    /**
+     * Returns the certificates with this issuer that are not self-signed. The result includes private objects even for
+     * the SO.
+     */
     Stream<HsmObject> issuedBy(TokenAccess access, X500Principal issuer) {
         return open(access, index.candidates(access, issuer(issuer)));
     }
 
-    /** For private and secret keys, this is what makes them share a state. */
+    /**
+     * Returns whether two objects have the same class and value. Private and secret keys for which this is true share a
+     * state.
+     */
     static boolean haveSameValue(HsmObject one, HsmObject other) {
         if (one.objectClass() != other.objectClass()) {
             return false;
@@ -96,7 +114,7 @@ public final class ValueIndex {
         return ids.stream().flatMap(id -> open(access, id).stream());
     }
 
-    /** Empty if the object is gone or damaged. */
+    /** Loads an object, or returns empty if it is gone or damaged. */
     public static Optional<HsmObject> open(TokenAccess access, UUID id) {
         try {
             return Optional.ofNullable(access.load(id));
@@ -112,7 +130,8 @@ public final class ValueIndex {
         if (object.objectClass() != Cko.CKO_CERTIFICATE) {
             return object.holdsSecret() || NamedKey.isPart(object) ? List.of(value(object)) : List.of();
         }
-        // A self-signed certificate needs no other, and thousands may have one name.
+        // Do not index a self-signed certificate by issuer. It needs no other certificate, and thousands may have the
+        // same name.
         return Chains.parse(object)
                 .filter(parsed -> !Chains.hasSigned(parsed, parsed))
                 .map(parsed -> List.of(value(object), issuer(parsed.getIssuerX500Principal())))
@@ -133,7 +152,10 @@ public final class ValueIndex {
         return Term.of("public key", objectClass, HexFormat.of().parseHex(bits.hex()));
     }
 
-    /** Names are equal whatever their case and string types, so their encodings need not be. */
+    /**
+     * Returns the index term for an issuer, made from the canonical form of its name. X.500 names are equal regardless
+     * of case and string types, so equal names can have different encodings.
+     */
     private static Term issuer(X500Principal name) {
         return Term.of(
                 "issuer",

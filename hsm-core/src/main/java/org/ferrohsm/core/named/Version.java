@@ -29,17 +29,20 @@ public record Version(HsmObject key, long number) {
         return isHidden(key);
     }
 
-    /** Whether the key has had a newer version, so that this one is never the current one again. */
+    /** Returns whether the key has had a newer version, so that this one can never be current again. */
     public boolean isReplaced() {
         return isReplaced(key.attributes());
     }
 
-    /** Whether programs find it under the key's name, and nothing has replaced it. */
+    /** Returns whether this version is neither hidden nor replaced, so that programs find it under the key's name. */
     boolean claimsName() {
         return !isHidden() && !isReplaced();
     }
 
-    /** The highest number that the key had when this version last learned of it. */
+    /**
+     * Returns the highest version number that this version knows of: its own, or the one recorded in its
+     * CKA_FERROHSM_HIGHEST.
+     */
     long highestKnown() {
         return Math.max(number, key.attributes().number(VersionId.HIGHEST, 0));
     }
