@@ -13,14 +13,14 @@ import org.ferrohsm.core.backup.ChainEnd;
 import org.ferrohsm.core.backup.ChainFile;
 import org.ferrohsm.store.api.StoreReader;
 
-/** What the store knows of a chain that it has written to a place. */
+/** The store's description of a backup chain that it has written to a backup place. */
 record Chain(Start start, End end) implements StateEntries.Encodable {
     /**
-     * Its full backup.
+     * Describes the full backup with which the chain begins.
      *
-     * @param change the last note that it covers
-     * @param root the hash of the store's entry {@code root}
-     * @param seals the hash of each seal
+     * @param change the number of the last change note that the backup covers
+     * @param root the hash of the store's entry {@code root}, which is the sealed root key
+     * @param seals a hash of each seal that opens the backup
      */
     record Start(
             ChainFile file,
@@ -33,15 +33,18 @@ record Chain(Start start, End end) implements StateEntries.Encodable {
             List<Digest> seals) {}
 
     /**
-     * Its last file.
+     * Describes the last file of the chain.
      *
-     * @param bytes of all its files
-     * @param records the length of the log
-     * @param leaf the leaf hash of the last record
-     * @param change the last note that it covers
+     * @param bytes the total size of all files of the chain
+     * @param records the length of the audit log at the end of the file
+     * @param leaf the leaf hash of the last audit record
+     * @param change the number of the last change note that the file covers
      */
     record End(long number, Digest file, long bytes, long millis, long records, Digest leaf, long change) {
-        /** Whether the store's log has the last record. If not, the store is a copy or has been put back. */
+        /**
+         * Whether the store's audit log contains the chain's last record. It does not if, for example, the store is a
+         * copy or has been rolled back.
+         */
         boolean isIn(StoreReader tx) {
             return tx.audit(records - 1, 1).stream()
                     .anyMatch(row -> Digest.wrap(TreeHash.leaf(row.record())).equals(leaf));

@@ -14,7 +14,10 @@ import org.ferrohsm.core.backup.place.PlaceException;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.crypto.primitive.HostJce;
 
-/** Compares a place with what the store has sent to it. Each check gives up a chain that fails it, so that a new one begins. */
+/**
+ * Checks that a backup place still has the files that the store has sent to it. If a backup chain fails a check, the
+ * check marks it as damaged in the store, so that the sender begins a new chain.
+ */
 final class ChainCheck {
     private static final int PART = 1 << 13;
 
@@ -27,7 +30,7 @@ final class ChainCheck {
         this.rows = rows;
     }
 
-    /** Fails if the place would keep a co-signer's old shares. */
+    /** Fails if the place has object lock, which would prevent erasing a co-signer's old key shares. */
     void requireUnlocked() throws PlaceException {
         isKnownUnlocked = !place.isLocked();
         if (!isKnownUnlocked) {
@@ -41,7 +44,11 @@ final class ChainCheck {
         return isKnownUnlocked;
     }
 
-    /** The check before each increment, which costs the same however long the chain is. */
+    /**
+     * Checks the end of the chain before an increment is added, at a cost that does not grow with the chain. The last
+     * increment must have the expected hash, and the chain must have no damage mark. A chain without increments is only
+     * checked with {@link #isListed}.
+     */
     boolean hasEnd(Chain chain) throws IOException {
         Chain.End end = chain.end();
         return end.number() == 0
@@ -54,12 +61,12 @@ final class ChainCheck {
             place.read(chain.prefix() + DamageMarks.NAME).close();
             return true;
         } catch (IOException e) {
-            // Usually there is none. The next listing finds one that cannot be read.
+            // Usually there is no mark. If there is one that cannot be read, the next listing finds it.
             return false;
         }
     }
 
-    /** Whether all its files are there, with their sizes. */
+    /** Checks that the place lists all files of the chain with the expected total size, and no damage mark. */
     boolean isListed(Chain chain) throws IOException {
         List<Place.Item> all = place.list(chain.prefix());
         if (all.stream().anyMatch(item -> item.name().equals(chain.prefix() + DamageMarks.NAME))) {
@@ -81,9 +88,9 @@ final class ChainCheck {
     }
 
     /**
-     * Reads all of it, from the last file back to the first.
+     * Reads the whole chain back and checks the hash of every file, from the last increment to the full backup.
      *
-     * @param beforeEach may end the check by throwing
+     * @param beforeEach runs before each increment is read, and may cancel the check by throwing
      */
     boolean isWhole(Chain chain, Runnable beforeEach) throws IOException {
         Digest expected = chain.end().file();
@@ -120,7 +127,10 @@ final class ChainCheck {
         return Digest.wrap(digest.digest()).equals(expected) || changed(chain, name);
     }
 
-    /** Gives up the chain if the fault lies with this file, and throws if it lies with the place. */
+    /**
+     * Handles a failed read. If the file is missing, or still unreadable although the place works, it marks the chain
+     * as damaged and returns false. If the place is failing or the error was transient, it throws.
+     */
     private boolean missing(Chain chain, String name, IOException failure) throws IOException {
         if (failure instanceof PlaceException known && known.kind() == PlaceException.Kind.NO_SUCH_FILE) {
             rows.damaged(chain, "the file " + name + " is missing");

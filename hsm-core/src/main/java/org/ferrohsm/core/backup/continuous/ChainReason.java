@@ -4,7 +4,7 @@ package org.ferrohsm.core.backup.continuous;
 
 import java.util.stream.Stream;
 
-/** Why a place gets a new chain, which begins with a full backup. */
+/** The reason why a backup place gets a new backup chain, which begins with a full backup. */
 enum ChainReason {
     NO_CHAIN("the place has no whole chain"),
     NEW_ROOT("the seals or the root key have changed"),
@@ -16,21 +16,27 @@ enum ChainReason {
     LOG_PRUNED("the log has been pruned"),
     LOG_DAMAGED("the log's new records are damaged"),
     TRIAL_FAILED("a trial restore has failed"),
-    /** Only a lineage tells a restore which chains have been decided on. Increments go on until the new chain is ready. */
+    /**
+     * The store has merged or set aside another history. A new chain is needed because its lineage file tells a restore
+     * which chains that decision covers. Increments continue in the old chain until the new one is ready.
+     */
     HISTORY_SETTLED("the store has decided on another history"),
     OUTWEIGHED("the increments outweigh the last one"),
     DAY_OLD("the last one is a day old"),
     /** Stands for a stored reason that only a later release knows. */
     UNKNOWN("another release has closed the last one");
 
-    /** The reason in the audit log, and its stored form in {@link PlaceState#closed}. Other releases read that, so it must not change. */
+    /**
+     * The text of the reason, which goes into the audit log and into {@link PlaceState#closed}. Other releases parse
+     * the stored text, so it must not change.
+     */
     final String text;
 
     ChainReason(String text) {
         this.text = text;
     }
 
-    /** Reads the stored form. */
+    /** Returns the reason with this stored text, or {@link #UNKNOWN} if there is none. */
     static ChainReason parse(String stored) {
         return Stream.of(values())
                 .filter(reason -> reason.text.equals(stored))

@@ -19,14 +19,17 @@ import org.ferrohsm.core.token.UncheckedStore;
 import org.ferrohsm.store.api.StoreWriter;
 
 /**
- * Adds a {@link Note} to each transaction that changes rows. A transaction that only adds records to those of the same process needs
- * none, so the use of a key costs nothing more.
+ * Intercepts the store's transactions, and adds a change note ({@link Note}) to each one that changes rows. The senders
+ * build increments from these change notes.
+ *
+ * <p>A transaction that only appends audit records gets no change note. If this process also wrote the preceding
+ * record, it does not update the {@link Journal} either, so using a key costs no extra write.
  */
 public final class ChangeNotes implements LayeredStore.Interceptor {
-    /** How many notes are kept for a place that is behind. After that it gets a full backup. */
+    /** The most change notes that are kept for a backup place that lags behind. Beyond that, it gets a full backup. */
     static final int MOST_WAITING = 10_000;
 
-    /** Records that come with changes of counters, and not of keys or rights. */
+    /** The audit actions that change only counters, and no keys or rights. Their changes need not be sent at once. */
     private static final Set<String> USES = Stream.of(
                     AuditAction.LOG_START,
                     AuditAction.ENTRY_STATE,
@@ -51,7 +54,11 @@ public final class ChangeNotes implements LayeredStore.Interceptor {
     private final boolean sends;
     private final SecureRandom random;
 
-    /** The length of the log after this process's last commit, if the journal named this process then. */
+    /**
+     * The length of the audit log after the last commit in which this process appended records while the journal named
+     * it as the writer; {@code NONE} if that is unknown. If the log still has this length, no other process has
+     * appended to it since.
+     */
     private volatile long ownEnd = NONE;
 
     private volatile LongConsumer onUrgent = number -> {};
@@ -65,7 +72,8 @@ public final class ChangeNotes implements LayeredStore.Interceptor {
     }
 
     /**
-     * Makes {@code store} leave notes if this process sends backups, or another one does. Otherwise its writes stay as they are.
+     * Installs the interceptor on {@code store} if this process or another one sends continuous backups. Otherwise the
+     * store writes no change notes.
      *
      * @param sends whether this process has the setting {@code backup.to}
      */
@@ -80,7 +88,7 @@ public final class ChangeNotes implements LayeredStore.Interceptor {
         return notes;
     }
 
-    /** From now on, {@code listener} gets the note's number after each commit that has changed keys or rights. */
+    /** Sets the listener that receives the number of the change note after each commit that changes keys or rights. */
     void onUrgent(LongConsumer listener) {
         onUrgent = listener;
     }
@@ -111,7 +119,8 @@ public final class ChangeNotes implements LayeredStore.Interceptor {
             return new Noted<>(result, end, NONE);
         }
         Optional<Journal> stored = Journal.load(entries, tx);
-        // Nobody may be sending any more, and notes must not pile up for ever.
+        // A process that does not send stops writing change notes if the journal is missing or too many are waiting.
+        // There may be no sender any more, and they must not accumulate forever.
         if (!sends
                 && stored.filter(old -> old.last - old.removed < 3 * MOST_WAITING)
                         .isEmpty()) {
@@ -131,7 +140,10 @@ public final class ChangeNotes implements LayeredStore.Interceptor {
         return new Noted<>(result, hasRecords ? end : NONE, urgent);
     }
 
-    /** Returns whether it is urgent. */
+    /**
+     * Writes the transaction's change note, or records a gap in the journal if a change note cannot describe the
+     * change. Returns whether keys or rights have changed, so that the change must be sent at once.
+     */
     private boolean addNote(
             StoreWriter tx, Journal journal, NotingWriter writer, long first, List<AuditRecord> records) {
         long number = ++journal.last;
@@ -156,12 +168,18 @@ public final class ChangeNotes implements LayeredStore.Interceptor {
         return isUrgent;
     }
 
-    /** The front's records of a dealing name its key, and those of a co-signer do not. */
+    /**
+     * Whether the event is a co-signer's step in a dealing, which distributes the shares of a shared key. The front's
+     * records of a dealing name the key's object, and a co-signer's records do not.
+     */
     static boolean isDealing(AuditEvent event) {
         return event.is(AuditAction.KEY_SHARE) && event.object() == null;
     }
 
-    /** Notes that others have written without notes, so that a full backup that begins afterwards can be continued. */
+    /**
+     * Brings the journal up to date before a full backup, and returns it. If another process has written without change
+     * notes, the gap is recorded now, so that it lies before the backup and increments can follow the backup.
+     */
     Journal settle(StoreWriter tx) {
         long count = count(tx);
         Journal journal = checked(tx, Journal.load(entries, tx), count);

@@ -22,14 +22,17 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
 /**
- * Sends a store's changes to the places of {@code backup.to}, and says how far each place is, whichever process has sent to it. A
- * position is a length of the audit log. Only {@link #isOn} and {@link #hasPlaces} may be called in a transaction.
+ * The entry point of continuous backups. It sends a store's changes to the backup places in {@code backup.to}, and
+ * reports how much each place has received from any process. A "position" is a length of the audit log.
+ *
+ * <p>Most methods open their own transaction. {@link #isOn} and {@link #hasPlaces} may be called inside one, and
+ * {@link #renewChains} runs in the caller's.
  */
 public final class ContinuousBackups implements AutoCloseable {
     private static final Duration TIME_TO_END = Duration.ofSeconds(30);
     private static final int STEPS_FOR_NEW_CHAIN = 4;
 
-    /** How often a waiting thread looks whether another process has sent what it waits for. */
+    /** How often a waiting thread checks the store to see whether another process has sent the data it waits for. */
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** Waits until a condition holds or the time is up, and returns whether it holds. */
@@ -52,9 +55,9 @@ public final class ContinuousBackups implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * Sends nothing before {@link #start}.
+     * Creates one sender for each distinct place. Nothing is sent before {@link #start}.
      *
-     * @param origin names the configuration file that has the setting, or lacks it
+     * @param origin identifies the node and the configuration file that has {@code backup.to}, or would have it
      */
     public ContinuousBackups(SenderParts parts, List<Place> places, String origin) {
         this.parts = parts;
@@ -70,21 +73,28 @@ public final class ContinuousBackups implements AutoCloseable {
                 .toList();
     }
 
-    /** Sends in the background from now on. */
+    /** Starts one background thread for each backup place. */
     public void start() {
         connect().forEach(PlaceSender::start);
         hasThreads = true;
         isStarted = true;
     }
 
-    /** Returns the senders instead of starting their threads. Whoever waits for a place calls {@code waiter}, which has to step them. */
+    /**
+     * Starts without threads, and returns the senders. A caller that waits for a backup place then calls
+     * {@code waiter}, which must run the senders' steps.
+     */
     public List<PlaceSender> startWithoutThreads(Waiter waiter) {
         this.waiter = waiter;
         isStarted = true;
         return connect();
     }
 
-    /** Does what {@link #start} does, but returns the senders instead of starting their threads. The caller has to step them. */
+    /**
+     * Connects the senders to the store's change notes and returns them, without starting their threads. The caller
+     * must run their steps. If {@code backup.to} has been removed from the configuration file that set it, this records
+     * the removal instead.
+     */
     public List<PlaceSender> connect() {
         if (isOn()) {
             parts.entries().bind(parts.audit().id());
@@ -104,22 +114,25 @@ public final class ContinuousBackups implements AutoCloseable {
         try {
             record(List.of());
         } catch (HsmException e) {
-            // A full disk must not keep the store from opening. The next process records it.
+            // A full disk must not prevent opening the store. The next process records the removal.
             parts.failures().failed("recording that backup.to has been removed", e);
         }
     }
 
-    /** Whether this process has the setting. */
+    /** Whether {@code backup.to} is set in this process. */
     public boolean isOn() {
         return !names.isEmpty();
     }
 
-    /** Whether this process has the setting, or has found at its start that the store's other processes have it. */
+    /**
+     * Whether {@code backup.to} is set in this process, or was set in another process of the store when this one
+     * started.
+     */
     public boolean hasPlaces() {
         return isOn() || othersSend;
     }
 
-    /** Notices if the setting has been taken from those other processes since. */
+    /** Updates {@link #hasPlaces} if {@code backup.to} has since been removed from the store's other processes. */
     public void refresh() {
         if (othersSend && parts.store().read(this::recorded).isEmpty()) {
             othersSend = false;
@@ -127,8 +140,8 @@ public final class ContinuousBackups implements AutoCloseable {
     }
 
     /**
-     * Records that the setting has been removed, if it has. Any other process than the daemon may just lack it, unless it reads the
-     * very file that named the places.
+     * Records that continuous backups have ended, if the daemon starts without {@code backup.to}. Any other process may
+     * simply lack the setting, so it records a removal only if it reads the configuration file that named the places.
      */
     public void servedByDaemon() {
         if (!isOn()) {
@@ -137,7 +150,10 @@ public final class ContinuousBackups implements AutoCloseable {
         }
     }
 
-    /** Nodes whose settings differ record theirs once, and not in turns. */
+    /**
+     * Records this process's backup places in the store, once, and again only if the store lists none. Otherwise nodes
+     * with different settings would keep overwriting each other's list.
+     */
     private void recordSetting() {
         if (!isRecorded || parts.store().read(this::recorded).isEmpty()) {
             record(names);
@@ -158,7 +174,9 @@ public final class ContinuousBackups implements AutoCloseable {
         return PlaceNames.load(parts.entries(), tx);
     }
 
-    /** The places of this process, or without the setting those that another has recorded. */
+    /**
+     * Returns the names of this process's backup places or, if it has none, those that another process has recorded.
+     */
     private List<String> names(StoreReader tx) {
         return isOn() ? names : recorded(tx);
     }
@@ -170,12 +188,12 @@ public final class ContinuousBackups implements AutoCloseable {
         }
     }
 
-    /** The position of the last commit. */
+    /** Returns the current position, which is the length of the audit log after the last commit. */
     public long position() {
         return parts.store().read(tx -> tx.lastAudit().orElse(-1) + 1);
     }
 
-    /** Whether any one place has the log up to this position, with the rows as they were then. */
+    /** Whether at least one backup place has the audit log up to this position, and the store's rows as of then. */
     public boolean isSaved(long position) {
         return parts.store()
                 .read(tx -> names(tx).stream()
@@ -185,17 +203,23 @@ public final class ContinuousBackups implements AutoCloseable {
                                 .isPresent()));
     }
 
-    /** Sends at once, and waits at most this long for {@link #isSaved}. */
+    /**
+     * Asks the senders to send at once, and waits up to {@code most} until {@link #isSaved} holds for the position.
+     * Returns whether it holds.
+     */
     public boolean await(long position, Duration most) {
         senders.forEach(sender -> sender.want(position, 0));
         long began = System.nanoTime();
-        // The store is only asked if this process's senders take long, since another may have sent it.
+        // The store is read only if this process's senders are slow, to see whether another process has sent the data.
         BooleanSupplier isDone = () -> senders.stream().anyMatch(sender -> sender.has(position))
                 || (System.nanoTime() - began >= POLL_NANOS && isSaved(position));
         return hasPlaces() && (waiter.await(isDone, most) || isSaved(position));
     }
 
-    /** Whether one of this process's places answers within this time, also if it lacks nothing. */
+    /**
+     * Probes this process's backup places, even those that are up to date, and returns whether one responds within
+     * {@code most}.
+     */
     public boolean awaitAnswer(Duration most) {
         Map<PlaceSender, Long> asked = new LinkedHashMap<>();
         senders.forEach(sender -> asked.put(sender, sender.probe()));
@@ -232,7 +256,7 @@ public final class ContinuousBackups implements AutoCloseable {
         }
     }
 
-    /** Whether a change of keys or rights is in no place yet. */
+    /** Whether there is a change of keys or rights that no backup place has yet. */
     public boolean hasUnsent() {
         return hasPlaces()
                 && parts.store().read(tx -> {
@@ -285,14 +309,17 @@ public final class ContinuousBackups implements AutoCloseable {
                 List.copyOf(notices));
     }
 
-    /** Names each place, and what keeps it from having everything. */
+    /** Returns a message that says, for each backup place, why it is not up to date. */
     public String whyUnsaved() {
         return places().stream()
                 .map(status -> status.problem().orElse("the backup to " + status.place() + " has not finished"))
                 .collect(Collectors.joining("; "));
     }
 
-    /** Has each place get a new chain, whose lineage names the histories that this transaction settles. */
+    /**
+     * Marks the current backup chain of each place for replacement. The lineage file of the new chain will name the
+     * other histories that this transaction merges or sets aside.
+     */
     public void renewChains(StoreWriter tx) {
         for (String name : names) {
             PlaceState state = state(tx, name);
@@ -303,7 +330,10 @@ public final class ContinuousBackups implements AutoCloseable {
         }
     }
 
-    /** The chains that this store has written, as each of its entries lists them. */
+    /**
+     * Returns the ends of the backup chains that this store has written, with one list for each store entry that
+     * describes them. Each place has two such entries: one for its current chain, and one for its earlier chains.
+     */
     public List<List<ChainEnd>> chainsByEntry() {
         return parts.store()
                 .read(tx -> names.stream()
@@ -315,7 +345,10 @@ public final class ContinuousBackups implements AutoCloseable {
                         .toList());
     }
 
-    /** Like {@link #await} for background work, which does not wait for places that are known to fail. */
+    /**
+     * Sends up to a position and waits, for background work. Unlike {@link #await}, it returns at once if every backup
+     * place is known to have a problem.
+     */
     public void sendFirst(long position, Duration most) {
         if (!isStarted
                 || closed
@@ -327,7 +360,8 @@ public final class ContinuousBackups implements AutoCloseable {
             await(position, most);
             return;
         }
-        // The waiter would also run the work that has called this.
+        // Without threads, run the senders' steps directly. The waiter would also run the background work that is
+        // calling this method.
         for (PlaceSender sender : senders) {
             sender.want(position, 0);
             for (int step = 0; step < STEPS_FOR_NEW_CHAIN && !sender.has(position); step++) {
@@ -336,17 +370,17 @@ public final class ContinuousBackups implements AutoCloseable {
         }
     }
 
-    /** The places of this process's setting. */
+    /** Returns the backup places in this process's {@code backup.to}. */
     public List<Place> configured() {
         return senders.stream().map(sender -> sender.place).toList();
     }
 
-    /** Where maintenance keeps its state too. */
+    /** Returns the authenticated entries that contain the senders' state. Maintenance keeps its state there too. */
     public StateEntries entries() {
         return parts.entries();
     }
 
-    /** For each place, when a trial restore last succeeded, in milliseconds since 1970; 0 for never. */
+    /** Returns for each backup place when a trial restore last succeeded, in milliseconds since 1970; 0 for never. */
     public Map<String, Long> lastTrials() {
         return parts.store().read(tx -> {
             Map<String, Long> trials = new LinkedHashMap<>();
@@ -355,7 +389,10 @@ public final class ContinuousBackups implements AutoCloseable {
         });
     }
 
-    /** Sends everything, restores each place's newest chain on trial, and deletes the old ones. Returns what has failed. */
+    /**
+     * Sends all pending changes, runs a trial restore of each place's newest backup chain, and deletes the chains that
+     * have expired. Returns a message for each failure.
+     */
     public List<String> tryNewest(Duration most) {
         wantAll();
         senders.forEach(PlaceSender::flushAndTry);
@@ -388,8 +425,9 @@ public final class ContinuousBackups implements AutoCloseable {
     }
 
     /**
-     * Sends everything, for a process that is about to end. Warns if a change of keys or rights is in no place after a bounded time.
-     * Senders that were not started are only asked, and send in their next steps.
+     * Sends all pending changes before the process exits, and waits for a limited time. If a change of keys or rights
+     * is then still in no backup place, it prints a warning to standard error. If the senders were not started, it does
+     * not wait, and they send in their next steps.
      */
     public void flush() {
         if (closed || !isOn()) {
@@ -408,7 +446,7 @@ public final class ContinuousBackups implements AutoCloseable {
             why = String.valueOf(e.getMessage());
         }
         if (!why.isEmpty()) {
-            // Loggers no longer work while a Java program is ending.
+            // This prints directly, because loggers no longer work while the JVM shuts down.
             System.err.println(
                     "ferrohsm: the last changes may be in no backup, and the next program that opens the store"
                             + " sends them: " + why);

@@ -17,19 +17,25 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.crypto.primitive.HostJce;
 
 /**
- * Tells a store that a reader has found one of its chains damaged, so that it saves no more keys there. A mark needs no authentication:
- * it only causes a full backup, and whoever can write one could also spoil the chain.
+ * Marks damaged backup chains with an empty file, so that the store stops adding to them and begins a new chain. A mark
+ * needs no authentication: it only causes a full backup, and whoever can write one could also corrupt the chain.
  */
 public final class DamageMarks {
-    /** The name of the mark in a chain's folder. */
+    /** The name of the file that marks a chain as damaged, in the chain's folder. */
     public static final String NAME = "damaged";
 
-    /** How many of a log's newest chains are read. Increments go on in one while the next begins. */
+    /**
+     * How many of the newest backup chains of each audit log are checked. Two can be in use, because increments
+     * continue in the old chain while the next full backup is written.
+     */
     private static final int IN_USE = 2;
 
     private DamageMarks() {}
 
-    /** Marks the newest chains of each log in which a file is not the one that the next file names. Returns their folders. */
+    /**
+     * Checks the hashes that link the files in the newest backup chains of each audit log, and marks each chain with a
+     * broken link. Returns the folders of the marked chains.
+     */
     public static List<String> addTo(Place place) throws IOException {
         List<String> marked = new ArrayList<>();
         for (String log : place.folders("")) {
@@ -45,7 +51,10 @@ public final class DamageMarks {
         return marked;
     }
 
-    /** The sender itself notices a change of the last file. */
+    /**
+     * Whether each increment's header has the hash of the file before it. No header covers the last file, but the
+     * sender checks that one itself.
+     */
     private static boolean isLinked(Place place, String prefix) throws IOException {
         MessageDigest digest = HostJce.sha256();
         for (Place.Item item : place.list(prefix)) {

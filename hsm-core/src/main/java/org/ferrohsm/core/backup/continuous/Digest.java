@@ -13,7 +13,7 @@ import org.ferrohsm.crypto.primitive.HostJce;
 record Digest(String hex) implements StateEntries.Encodable {
     private static final int LENGTH = 32;
 
-    /** Stands for a row that does not exist. */
+    /** The all-zero digest, which a change note uses for a removed row. */
     static final Digest NONE = wrap(new byte[LENGTH]);
 
     static Digest wrap(byte[] hash) {

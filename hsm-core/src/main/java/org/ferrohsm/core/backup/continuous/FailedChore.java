@@ -13,20 +13,23 @@ import org.ferrohsm.store.entry.EntryKind;
 import org.ferrohsm.store.entry.StoreEntry;
 
 /**
- * The last failure of work on a place that no new key waits for. It is stored, so that short-lived processes keep to its pause too.
+ * The last failure of a background task that no new key waits for: checking a backup place, or deleting its old backup
+ * chains. It is kept in the store, so that short-lived processes also observe the pause before the next attempt.
  *
- * @param text a sentence for the findings
+ * @param text a sentence that describes the failure in the findings
  */
 record FailedChore(String text, long millis, long pauseMillis) implements StateEntries.Encodable {
     private static final long FIRST_PAUSE = Duration.ofMinutes(1).toMillis();
     private static final long LONGEST_PAUSE = Duration.ofDays(1).toMillis();
 
-    /** Each attempt reads the whole chain, so the pause grows quickly. */
+    /**
+     * The factor by which the pause grows after each failure. It is large because each attempt reads the whole chain.
+     */
     private static final int GROWTH = 10;
 
     private static final int MOST_CHARS = 2000;
 
-    /** Each fails and pauses by itself. */
+    /** The background tasks. Each has its own last failure and its own pause. */
     enum Kind {
         CHECKING,
         CLEANING;

@@ -42,8 +42,11 @@ import org.ferrohsm.store.api.StoreReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Begins a place's chains. A backup is written to a local file first, so that a slow place holds no snapshot open. One that the place
- * has not taken is offered again, so that a full place does not cause a backup and a record with each attempt.
+ * Begins new backup chains in one backup place, by writing a full backup and uploading it.
+ *
+ * <p>The backup goes to a local temporary file first, so that a slow place does not keep a database snapshot open. If
+ * the upload fails, the next attempts reuse that file for up to an hour, so that a full place does not cause a new
+ * backup and a new audit record each time.
  */
 final class FullBackups implements AutoCloseable {
     private static final Duration OFFERED = Duration.ofHours(1);
@@ -66,12 +69,16 @@ final class FullBackups implements AutoCloseable {
         this.check = check;
     }
 
-    /** @param progress may end the backup by throwing */
+    /**
+     * Uploads a full backup with its lineage file, and makes it the start of the place's current backup chain.
+     *
+     * @param progress may cancel the backup by throwing
+     */
     void send(PlaceState state, String why, Progress progress) throws IOException {
         if (!state.isSetUp && !parts.store().read(tx -> UsedPlaces.mayInclude(tx, place.name()))) {
             place.setUp();
         }
-        // Fails if the place is away, before the store is read.
+        // This fails early if the place is unreachable, before the whole store is read.
         place.probe();
         if (mayBeLocked() && hasShares(progress)) {
             check.requireUnlocked();
@@ -96,7 +103,8 @@ final class FullBackups implements AutoCloseable {
         try {
             return place.isLocked();
         } catch (PlaceException e) {
-            // Only a co-signer needs the permission to ask, and it asks again.
+            // Only a co-signer needs the permission to ask for object lock. If the store has key shares, the caller
+            // asks again and fails then.
             return true;
         }
     }
@@ -109,7 +117,10 @@ final class FullBackups implements AutoCloseable {
                         || current.start().millis() < offered.start().millis());
     }
 
-    /** Shares cannot be told from other keys without a PIN, but the log tells of their dealings and uses. */
+    /**
+     * Whether this store is a co-signer that may have key shares. Without a PIN, shares look like other keys, so this
+     * searches the journal and the audit log for dealings and co-signatures.
+     */
     private boolean hasShares(Progress progress) {
         if (parts.store()
                 .read(tx -> Journal.load(parts.entries(), tx).filter(journal -> journal.dealt > 0))
@@ -143,7 +154,8 @@ final class FullBackups implements AutoCloseable {
                     StandardOpenOption.WRITE,
                     StandardOpenOption.DELETE_ON_CLOSE);
             unused = file;
-            // This comes first, so that the backup has all that its lineage names.
+            // The baseline is read before the snapshot, so that the backup contains everything that its lineage file
+            // names.
             Baseline before = parts.histories().get().baseline();
             Chain chain = write(file, why, progress);
             ChainEnd first = chain.asEnd();
@@ -205,7 +217,7 @@ final class FullBackups implements AutoCloseable {
     }
 
     private Snapshot snapshot(StoreReader tx, OutputStream out, Progress progress) {
-        // This authenticates the head.
+        // Asking for the log's id authenticates the head of the audit log.
         parts.audit().id();
         long millis = parts.clock().millis();
         Journal journal = Journal.load(parts.entries(), tx)
@@ -222,12 +234,12 @@ final class FullBackups implements AutoCloseable {
         return new FilterInputStream(in) {
             @Override
             public void close() {
-                // The file may have to be offered again.
+                // The file stays open, because a failed upload is retried with it.
             }
         };
     }
 
-    /** Discards the backup that the place has not taken. */
+    /** Discards the temporary file of the backup, if there is one. */
     @Override
     public void close() throws IOException {
         Staged backup = staged;

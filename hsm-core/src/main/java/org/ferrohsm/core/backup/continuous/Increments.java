@@ -31,14 +31,15 @@ import org.ferrohsm.store.api.StoreReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds increments to a place's chain. A place never overwrites a file, so of the nodes that try at once, one adds the next number and
- * the others go on from its file.
+ * Builds increments from the change notes, and appends them to the backup chain of one backup place. A place never
+ * overwrites a file, so if several nodes try at once, one of them adds the next increment and the others continue from
+ * its file.
  */
 final class Increments {
-    /** More new records than this are sent as a full backup, which does not have to fit into memory. */
+    /** The most audit records in one increment. More cause a full backup, which need not fit into memory. */
     private static final int MOST_RECORDS = 100_000;
 
-    /** A file that was added this recently is not read again before the next. */
+    /** For this long after adding an increment, the next one is sent without first reading the last one back. */
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final SenderParts parts;
@@ -48,7 +49,7 @@ final class Increments {
     private Chain.@Nullable End added;
     private long addedNanos;
 
-    /** Only a full backup can continue the chain. */
+    /** Signals that no increment can describe the changes, so a new chain with a full backup is needed. */
     private static final class Gap extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -69,7 +70,10 @@ final class Increments {
         this.check = check;
     }
 
-    /** Why no increment can follow, as far as the journal tells. */
+    /**
+     * Returns the reason why no increment can be added to the chain, if the root key or the journal shows one. Building
+     * the increment can reveal further reasons.
+     */
     static Optional<ChainReason> obstacle(StoreReader tx, Chain chain, Optional<Journal> stored, long records) {
         Chain.End end = chain.end();
         if (!chain.start().root().equals(Digest.of(RootKey.wrapped(tx)))) {
@@ -94,7 +98,10 @@ final class Increments {
         return Optional.empty();
     }
 
-    /** Sends what {@code chain} lacks and returns its new end, or notes in the store why that cannot be done. */
+    /**
+     * Sends the changes that {@code chain} lacks as one increment, and returns the chain's new end. Returns empty if
+     * another process was faster, or if the chain cannot be continued; in that case the store records why.
+     */
     Optional<Chain.End> send(Chain chain) throws IOException {
         boolean isFresh = chain.end().equals(added) && parts.nanos().getAsLong() - addedNanos < FRESH_NANOS;
         if (!isFresh && !check.hasEnd(chain)) {
@@ -127,7 +134,7 @@ final class Increments {
     }
 
     private Sealed seal(StoreReader tx, Chain chain) {
-        // This authenticates the head, and with it every record that leads to it.
+        // Asking for the log's id authenticates the head of the audit log, and so every record that leads to it.
         parts.audit().id();
         AuditHead head = AuditHead.claimedBy(tx);
         Journal journal = Journal.load(parts.entries(), tx).orElseThrow(() -> new Gap(ChainReason.NO_NOTES));
@@ -167,7 +174,8 @@ final class Increments {
             throw new Gap(ChainReason.TOO_LARGE);
         }
         Chain.End next = after(end, increment, file);
-        // Neither this file nor a full backup would count as saved, so each would be followed by another.
+        // If the log's last record is damaged, neither this file nor a full backup would count as saved. Fail here, or
+        // the sender would send one file after another.
         if (!next.isIn(tx)) {
             throw Fault.DEVICE_ERROR.because("record " + (next.records() - 1)
                     + " of the store's audit log is missing or changed: run `ferrohsm audit verify`");
@@ -201,7 +209,10 @@ final class Increments {
         return changes;
     }
 
-    /** A record of a token's new state must have a note, so whoever puts back an older journal cannot hide a change. */
+    /**
+     * Reads the audit records for an increment, and checks their hash chain. A record that changes a token's state root
+     * must be covered by a change note, so that rolling back the journal cannot hide a change.
+     */
     private static List<AuditRow> records(StoreReader tx, Chain.End end, AuditHead head, BitSet noted) {
         int count = (int) (head.count() - end.records());
         List<AuditRow> records = count > 0 ? tx.audit(end.records(), count) : List.of();
@@ -244,7 +255,11 @@ final class Increments {
                 header.change());
     }
 
-    /** Goes on from a file that another node has added, or a process that ended before it could note that. */
+    /**
+     * Continues from an increment that already has the next number. Another node may have added it, or a process that
+     * ended before it could update the store. If the file is invalid or belongs to another history, the chain is
+     * abandoned.
+     */
     private void adopt(Chain chain, String name) throws IOException {
         Chain.End end;
         try (InputStream in = place.read(name);

@@ -14,35 +14,41 @@ import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.entry.EntryKind;
 import org.ferrohsm.store.entry.StoreEntry;
 
-/** Counts the {@linkplain Note notes}, which are numbered from 1, and says which of them need more than an increment. */
+/**
+ * The store entry that counts the {@linkplain Note change notes}, which are numbered from 1. It also has the numbers of
+ * the latest changes that must be sent at once or that need a full backup.
+ */
 final class Journal implements StateEntries.Encodable {
     private static final StoreEntry<Journal> ENTRY =
             EntryKind.CHANGE_JOURNAL.inStore().as(StateEntries.codec(journal -> journal, Journal::read));
 
-    /** Tells its numbers from those of a journal that was lost. */
+    /** A random id, which distinguishes this journal's change notes from those of an earlier journal that was lost. */
     final UUID id;
 
-    /** The run of the last process that wrote both a record and this entry. It may have added records since. */
+    /**
+     * The run id of the last process that wrote an audit record and this entry in one transaction. That process may
+     * have appended more records since.
+     */
     UUID boot = Scopes.STORE;
 
-    /** The length of the log when this entry was written. */
+    /** The length of the audit log when this entry was written. */
     long records;
 
     long last;
 
-    /** The notes up to this one have been removed. */
+    /** The change notes up to and including this number have been removed. */
     long removed;
 
-    /** The last note of a change of keys or rights. */
+    /** The number of the last change of keys or rights. Such a change is sent at once. */
     long urgent;
 
-    /** The last note of a change that no increment can describe. */
+    /** The number of the last change that has no change note, so that only a full backup can capture it. */
     long gap;
 
-    /** The last note of a co-signer's step in a dealing. */
+    /** The number of the last change that was a co-signer's step in a dealing, which distributes key shares. */
     long dealt;
 
-    /** The last such note whose step erased a secret. */
+    /** The number of the last change in which a step of a dealing erased a secret. */
     long erased;
 
     Journal(UUID id) {
@@ -58,8 +64,9 @@ final class Journal implements StateEntries.Encodable {
     }
 
     /**
-     * Whether the last of {@code count} records is from a process that leaves no notes. One record is enough to look at: a process
-     * that leaves notes asks this whenever it continues the log after another.
+     * Whether the last record in an audit log of length {@code count} comes from a process that writes no change notes.
+     * Checking the last record is enough, because each process that writes change notes makes this check whenever it
+     * appends after another process.
      */
     boolean missesWriter(StoreReader tx, long count) {
         return count != records

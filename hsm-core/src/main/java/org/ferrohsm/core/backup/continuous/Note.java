@@ -20,20 +20,23 @@ import org.ferrohsm.store.entry.EntryKind;
 import org.ferrohsm.store.entry.StoreEntry;
 
 /**
- * The rows that one transaction changed, and the records that it wrote. It has a hash of each row instead of its content, so a note
- * keeps no erased secret, and the sender still notices a row that was changed behind the writer's back.
+ * A change note: the names of the rows that one transaction changed, and the range of audit records that it wrote.
+ * Increments are built from change notes.
+ *
+ * <p>It has a hash of each row instead of the content. So it keeps no secret that was later erased, and the sender
+ * still notices if a row was changed directly in the database.
  */
 record Note(UUID journal, long firstRecord, long endRecord, List<Row> rows) implements StateEntries.Encodable {
-    /** In the order of an increment. */
+    /** The kinds of row, in the order in which an increment contains them. */
     enum Kind {
         TOKEN,
         ENTRY,
         OBJECT
     }
 
-    /** A row's name. {@code name} is an entry's name, an object's id, or empty for a token. */
+    /** Identifies a row. {@code name} is an entry's name, an object's id, or empty for a token. */
     record Name(Kind kind, UUID scope, String name) {
-        /** The row as the store has it. */
+        /** Reads the row's current content from the store. A missing entry or object is returned as a removal. */
         Change read(StoreReader tx) {
             return switch (kind) {
                 case TOKEN -> new Change.Token(tx.token(scope).orElseGet(() -> new TokenRow(scope, 0, new byte[0])));
@@ -49,7 +52,11 @@ record Note(UUID journal, long firstRecord, long endRecord, List<Row> rows) impl
         }
     }
 
-    /** @param isNew whether it is an object that was added at the end of its token's order */
+    /**
+     * One changed row, with the hash of its new content.
+     *
+     * @param isNew whether it is a new object, which comes last in its token's order of objects
+     */
     record Row(Name name, Digest digest, boolean isNew) implements StateEntries.Encodable {
         @Override
         public void write(DataOutput out) throws IOException {
@@ -91,7 +98,7 @@ record Note(UUID journal, long firstRecord, long endRecord, List<Row> rows) impl
         return entries.load(tx, entry(number)).filter(note -> note.journal.equals(journal.id));
     }
 
-    /** Says that the notes with these numbers, and those between, will be loaded. */
+    /** Tells the store that the change notes from {@code first} to {@code last}, inclusive, will be loaded. */
     static void prefetch(StoreReader tx, long first, long last) {
         tx.prefetch(() -> LongStream.rangeClosed(first, last)
                 .mapToObj(number -> entry(number).key())

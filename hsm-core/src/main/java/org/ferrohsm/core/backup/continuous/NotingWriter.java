@@ -15,15 +15,15 @@ import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
 import org.ferrohsm.store.entry.EntryKind;
 
-/** A transaction that remembers what it has changed. */
+/** Wraps a transaction, and collects the changed rows and the new audit records for its change note. */
 final class NotingWriter extends ForwardingReader implements StoreWriter {
-    /** A transaction with more rows is followed by a full backup. */
+    /** The most rows in one change note. A transaction that changes more is followed by a full backup. */
     private static final int MOST_ROWS = 20_000;
 
     final Map<Note.Name, Note.Row> rows = new LinkedHashMap<>();
     final List<AuditRow> records = new ArrayList<>();
 
-    /** Whether {@link #rows} lacks something that has changed. */
+    /** Whether the transaction made a change that {@link #rows} does not list, so that a full backup is needed. */
     boolean isIncomplete;
 
     boolean erases;
@@ -39,7 +39,7 @@ final class NotingWriter extends ForwardingReader implements StoreWriter {
         return isIncomplete || !rows.isEmpty();
     }
 
-    /** Keeps new objects in the order of their creation. */
+    /** Adds a changed row to {@code rows}, or updates its hash. New objects stay in the order of their creation. */
     static void add(Map<Note.Name, Note.Row> rows, Note.Row row) {
         if (row.isNew()) {
             rows.remove(row.name());

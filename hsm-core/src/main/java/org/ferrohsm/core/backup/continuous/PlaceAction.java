@@ -2,32 +2,32 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup.continuous;
 
-/** What a {@link PlaceSender} can do in a step, in the order in which it does it. */
+/** The actions that a {@link PlaceSender} can take in one step, in the order in which it takes them. */
 public enum PlaceAction {
-    /** Makes sure that the store lists this process's places. */
+    /** Makes sure that the store lists this process's backup places. */
     RECORD_SETTING,
-    /** Tells the other processes that this one's worker is still running. */
+    /** Renews the lease that tells other processes that this process's {@link PlaceWorker} is still running. */
     RENEW_LEASE,
-    /** Checks that the place has all files of the chain. */
+    /** Checks that the backup place lists all files of the current backup chain. */
     LIST_CHAIN,
-    /** Takes the place of {@link #LIST_CHAIN} if a file is missing. It ends the step. */
+    /** Reported instead of {@link #LIST_CHAIN} if the chain fails that check. It ends the step. */
     GIVE_UP_CHAIN,
-    /** Adds what the chain lacks. */
+    /** Appends an increment with the changes that the backup chain lacks. */
     SEND_INCREMENT,
-    /** Takes the place of {@link #SEND_INCREMENT} if another process was faster, or the chain cannot be continued. */
+    /** Reported instead of {@link #SEND_INCREMENT} if another process was faster, or the chain cannot be continued. */
     GIVE_UP_INCREMENT,
-    /** Has the worker write a full backup. */
+    /** Starts the worker, which writes a full backup as the beginning of a new backup chain. */
     BEGIN_CHAIN,
-    /** Has the worker check the chain, restore it on trial if that is due, and delete old chains. */
+    /** Starts the worker, which reads the chain back, runs a trial restore if one is due, and deletes old chains. */
     APPLY_RETENTION,
-    /** Fails instead of beginning a chain, because the place has lost too many within a minute. */
+    /** Fails instead of beginning a new chain, because the backup place has lost too many chains within a minute. */
     REFUSE_CHAIN,
-    /** Begins no work, because this process's worker is running. */
+    /** Starts no work, because this process's worker is still running. */
     AWAIT_WORKER,
-    /** Leaves the work that is due to the process that has the lease. */
+    /** Leaves a due full backup or retention run to the other process that has the lease. */
     AWAIT_LEASE,
-    /** Postpones the work that is due, because the worker has just failed. */
+    /** Postpones a due full backup or retention run, because the worker has just failed. */
     BACK_OFF,
-    /** Has no work for the worker, and so forgets its last failure. */
+    /** Clears the worker's last failure, because no work is due. */
     IDLE
 }

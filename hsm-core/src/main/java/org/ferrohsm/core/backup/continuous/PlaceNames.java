@@ -12,7 +12,7 @@ import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.entry.EntryKind;
 import org.ferrohsm.store.entry.StoreEntry;
 
-/** The places that the log last recorded as the value of {@code backup.to}. */
+/** Stores the list of backup places that the audit log last recorded as the value of {@code backup.to}. */
 final class PlaceNames {
     private static final StoreEntry<List<String>> ENTRY =
             EntryKind.PLACE_SETTING.inStore("places").as(StateEntries.listCodec(PlaceNames::text, DataInput::readUTF));
@@ -25,12 +25,12 @@ final class PlaceNames {
         return entries.load(tx, ENTRY).orElse(List.of());
     }
 
-    /** The configuration file that named them. */
+    /** Returns the node and the configuration file that set the list, or an empty string if no file is known. */
     static String origin(StateEntries entries, StoreReader tx) {
         return entries.load(tx, ORIGIN).orElse("");
     }
 
-    /** Writes one record for each place that is new, and one for each that is no longer named. */
+    /** Saves a new list of backup places, with an audit record for each place that was added or removed. */
     static void record(StateEntries entries, StoreWriter tx, AuditLog audit, List<String> names, String origin) {
         List<String> before = load(entries, tx);
         names.stream().filter(name -> !before.contains(name)).forEach(name -> audit.append(tx, event(name, "added")));

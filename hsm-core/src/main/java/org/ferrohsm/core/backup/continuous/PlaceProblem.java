@@ -9,7 +9,10 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps what is wrong with one place, and reports it to the failure log, the audit log and the store's other processes. */
+/**
+ * Tracks the current problem of one backup place, and reports it to the failure log, the audit log and the store's
+ * other processes.
+ */
 final class PlaceProblem {
     private static final int MOST_STORED_CHARS = 2000;
 
@@ -39,12 +42,15 @@ final class PlaceProblem {
         return Optional.ofNullable(current);
     }
 
-    /** Writes a failure to the failure log, and returns what users may be told. Any thread may call it. */
+    /** Writes a failure to the failure log, and returns a description that may be shown to users. Thread-safe. */
     String log(Throwable failure) {
         return stopped ? UnexpectedFailure.describe(failure) : parts.failures().failed(backup, failure);
     }
 
-    /** Makes this the place's problem in all processes. The first of a series gets an audit record. */
+    /**
+     * Sets the place's current problem, and saves it in the store so that all processes see it. Only the first of
+     * consecutive failures gets an audit record.
+     */
     void set(Fault fault, String text) {
         String why = text.contains(place) ? text : "cannot back up to " + place + ": " + text;
         boolean isNew = !why.equals(current);
@@ -65,12 +71,12 @@ final class PlaceProblem {
             isRecorded = true;
             parts.failures().succeeded(recording);
         } catch (RuntimeException | Error e) {
-            // The store fails too. This process's status still has the problem.
+            // The store is failing too. This process still reports the problem from memory.
             parts.failures().failed(recording, e);
         }
     }
 
-    /** Ends the problem of this process, and that in {@code seen}. */
+    /** Clears the place's problem in this process, and in the store if this process or {@code seen} has one. */
     void clear(PlaceState seen) {
         if (current != null || !seen.problem.isEmpty()) {
             rows.update((tx, state) -> state.problem = "");
@@ -81,7 +87,7 @@ final class PlaceProblem {
         parts.failures().succeeded(backup);
     }
 
-    /** Reports nothing from now on, because work fails by itself once the store is closed. */
+    /** Stops reporting failures. Once the store is closed, running work fails, and that is not the place's fault. */
     void stop() {
         stopped = true;
     }

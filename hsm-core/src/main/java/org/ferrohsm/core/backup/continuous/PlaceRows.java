@@ -21,19 +21,24 @@ import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.entry.EntryKind;
 import org.ferrohsm.store.entry.StoreEntry;
 
-/** The transactions that change what the store knows of one place. Each checks that no other process was faster. */
+/**
+ * The transactions that update the store's state of one backup place. Each rereads the state first, because another
+ * process may have changed it.
+ */
 final class PlaceRows {
-    /** Notes are removed after every so many increments, which writes fewer pages. */
+    /**
+     * Change notes that have been sent are removed once per this many increments, which writes fewer database pages.
+     */
     private static final int REMOVED_EVERY = 8;
 
     private static final int NOTES_REMOVED_AT_ONCE = 2 * ChangeNotes.MOST_WAITING;
 
     /**
-     * A chain that retention may delete.
+     * A backup chain that is not the current one, and that retention may delete.
      *
-     * @param endedMillis when it was replaced; 0 for a full backup that never began a chain
+     * @param endedMillis when it was replaced; 0 if the upload of its full backup was never confirmed
      * @param ageMillis how long it has been kept since then
-     * @param agedMillis the clock's time when that age was counted
+     * @param agedMillis the clock's time when {@code ageMillis} was last updated
      */
     record Earlier(Chain chain, long endedMillis, long ageMillis, long agedMillis) implements StateEntries.Encodable {
         private static final long LONGEST_STEP = Duration.ofDays(1).toMillis();
@@ -42,7 +47,11 @@ final class PlaceRows {
             this(chain, endedMillis, 0, endedMillis);
         }
 
-        /** A wrong clock looks like a long pause, so either counts as one day at most. Its correction takes that day back. */
+        /**
+         * Returns a copy whose age includes the time since the last update, limited to one day in either direction. A
+         * clock that jumps ahead cannot be told from a long downtime, so both add at most one day. Setting the clock
+         * back subtracts that day again.
+         */
         Earlier agedAt(long now) {
             long step = Math.max(-LONGEST_STEP, Math.min(now - agedMillis, LONGEST_STEP));
             return new Earlier(chain, endedMillis, Math.max(0, ageMillis + step), now);
@@ -86,7 +95,7 @@ final class PlaceRows {
         });
     }
 
-    /** Changes the state only if {@code chain} is still the place's chain, however long it is by now. */
+    /** Applies {@code change} only if {@code chain} is still the place's current chain, even if it has grown since. */
     void updateWith(Chain chain, BiConsumer<StoreWriter, PlaceState> change) {
         update((tx, state) -> {
             if (state.chain != null && state.chain.isSame(chain)) {
@@ -95,7 +104,7 @@ final class PlaceRows {
         });
     }
 
-    /** Oldest first. */
+    /** Returns the place's earlier backup chains, oldest first. */
     List<Earlier> earlier(StoreReader tx) {
         return entries.load(tx, earlierEntry()).orElseGet(ArrayList::new);
     }
@@ -112,7 +121,9 @@ final class PlaceRows {
                 .as(StateEntries.listCodec(earlier -> earlier, Earlier::read));
     }
 
-    /** Notes that the place has one more increment. Returns whether that is the end of its current chain. */
+    /**
+     * Records that an increment was added to a chain. Returns whether it is now the end of the place's current chain.
+     */
     boolean extended(Chain longer) {
         PlaceState after = update((tx, state) -> {
             Chain known = state.chain;
@@ -132,7 +143,7 @@ final class PlaceRows {
         return longer.equals(after.chain);
     }
 
-    /** Notes a full backup before it is sent, so that retention finds it after a crash. */
+    /** Records a full backup before it is uploaded, so that retention can delete its files after a crash. */
     void beginning(Chain chain) {
         update((tx, state) -> {
             state.isSetUp = true;
@@ -143,7 +154,7 @@ final class PlaceRows {
         });
     }
 
-    /** Notes that the place has that full backup. */
+    /** Records that a full backup has been uploaded, and makes its chain the place's current one. */
     void begun(Chain chain) {
         update((tx, state) -> {
             changeEarlier(tx, all -> all.removeIf(old -> old.chain.isSame(chain)));
@@ -154,7 +165,10 @@ final class PlaceRows {
         });
     }
 
-    /** Gives up a chain that cannot be restored to its end. Its beginning may still be of use, so it stays as long as any other. */
+    /**
+     * Abandons a backup chain that cannot be restored to its end. Its first files may still be useful, so retention
+     * keeps it as long as any other earlier chain.
+     */
     void damaged(Chain chain, String what) {
         updateWith(chain, (tx, state) -> {
             retire(tx, state);
@@ -162,7 +176,7 @@ final class PlaceRows {
         });
     }
 
-    /** Gives up a chain that another store has continued, and never deletes it. */
+    /** Abandons a backup chain that another copy of the store has continued. Retention never deletes such a chain. */
     void forked(Chain chain) {
         updateWith(chain, (tx, state) -> {
             state.chain = null;
@@ -209,7 +223,10 @@ final class PlaceRows {
                         journal -> removeNotes(tx, journal, state, chain.end().change()));
     }
 
-    /** Removes the notes that all places have. A place that is too far behind does not count. */
+    /**
+     * Removes the change notes that all backup places have received. It keeps none for a place that is so far behind
+     * that it needs a full backup anyway.
+     */
     private void removeNotes(StoreWriter tx, Journal journal, PlaceState own, long sent) {
         long now = parts.clock().millis();
         long needed = Stream.concat(

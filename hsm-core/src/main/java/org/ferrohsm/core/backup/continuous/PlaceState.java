@@ -17,47 +17,55 @@ import org.ferrohsm.store.entry.EntryKind;
 import org.ferrohsm.store.entry.StoreEntry;
 import org.jspecify.annotations.Nullable;
 
-/** What all processes of a store know of one place. */
+/** The state of one backup place. It is a store entry, so all processes of the store share it. */
 final class PlaceState implements StateEntries.Encodable {
-    /** How soon another process takes over a full backup. */
+    /** How long the worker's lease lasts without renewal. After that, another process may take over its work. */
     static final long LEASE_MILLIS = 15_000;
 
     private final String place;
 
-    /** Once it is, an empty folder means a disk that is not mounted. */
+    /** Whether the place has been set up. From then on, an empty folder means that its disk is not mounted. */
     boolean isSetUp;
 
-    /** The chain that has the newest state, if one is known to be whole. */
+    /** The current backup chain, which has the newest state; null if no chain is known to be intact. */
     @Nullable
     Chain chain;
 
-    /** Why that chain has to be replaced; empty if it can go on. */
+    /** Why the current chain must be replaced, as the text of a {@link ChainReason}; empty if it need not be. */
     String closed = "";
 
-    /** When that chain was last read back in full. */
+    /** When all files of the current chain were last read back and checked. */
     long readBackMillis;
 
     /** When a trial restore from this place last succeeded; 0 for never. */
     long restoredMillis;
 
-    /** The process that writes a full backup or deletes chains, and when it last said so. */
+    /**
+     * The process that has the lease for full backups and retention; {@code Scopes.STORE} if none has it.
+     * {@code workerMillis} is the time of its last renewal.
+     */
     UUID worker = Scopes.STORE;
 
     long workerMillis;
 
-    /** The notes after this one have to be kept for that full backup. */
+    /**
+     * The number of the last change note when the lease was taken. Later change notes must be kept, because the first
+     * increment after the worker's full backup needs them.
+     */
     long workerChange;
 
     String problem = "";
     long failingSince;
 
-    /** The last chain that was left to another store; empty if there is none. */
+    /** The folder of the last chain that was abandoned because another copy of the store continued it; or empty. */
     String foreign = "";
 
-    /** The newest chain that retention keeps for its seals; empty if there is none. */
+    /**
+     * The folder of the newest chain that retention keeps because it is the last that a former seal opens; or empty.
+     */
     String keptForSeals = "";
 
-    /** Why the last trial restore failed; empty if it did not. */
+    /** Why the last trial restore failed; empty if it did not fail. */
     String failedTrial = "";
 
     private PlaceState(String place) {
@@ -78,7 +86,7 @@ final class PlaceState implements StateEntries.Encodable {
                 .as(StateEntries.codec(state -> state, in -> new PlaceState(place).read(in)));
     }
 
-    /** What stands for a place in the names of entries. */
+    /** Returns the short hash of a place's name that identifies the place in the names of store entries. */
     static String id(String place) {
         return Digest.of(place.getBytes(UTF_8)).hex().substring(0, 32);
     }
@@ -87,7 +95,7 @@ final class PlaceState implements StateEntries.Encodable {
         return !worker.equals(Scopes.STORE) && Math.abs(now - workerMillis) < LEASE_MILLIS;
     }
 
-    /** How much of this store's log the place has. */
+    /** Returns the end of the current chain, provided that this store's audit log contains its last record. */
     Optional<Chain.End> saved(StoreReader tx) {
         return Optional.ofNullable(chain).map(Chain::end).filter(end -> end.isIn(tx));
     }

@@ -7,12 +7,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a place of continuous backups is doing.
+ * The status of one backup place.
  *
- * @param folder empty for a bucket, and in a process that does not send to the place
- * @param records how many records of the log it has, with the rows as they were then
- * @param savedMillis when that was the store's state; empty while it has no whole chain
- * @param notices sentences about chains that retention leaves to the owner
+ * @param folder the place's path; empty for a bucket, and in a process that does not send to the place
+ * @param records how many audit records the place has, together with the store's rows as of the last of them
+ * @param savedMillis when the place's newest snapshot was taken; empty while it has no intact backup chain
+ * @param notices sentences about failed checks, trial restores and deletions, and about a chain that the owner has to
+ *     delete by hand
  */
 public record PlaceStatus(
         String place,

@@ -11,8 +11,11 @@ import org.ferrohsm.store.api.Scopes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a place's full backups and deletes its old chains, outside the sender's steps, so that increments go on meanwhile. A lease in the
- * store keeps other processes from doing the same. It only saves work: nothing breaks if two have it.
+ * Runs the long tasks for one backup place: writing full backups and deleting old backup chains. They run outside the
+ * sender's steps, so that increments continue meanwhile.
+ *
+ * <p>A lease in the store keeps other processes from running the same tasks. It only avoids duplicate work: nothing
+ * breaks if two processes believe that they have it.
  */
 final class PlaceWorker {
     private interface Work {
@@ -31,7 +34,10 @@ final class PlaceWorker {
     private volatile boolean stopped;
     private volatile boolean wantsTrial;
 
-    /** The work changes it once, when it ends, and the sender only while no work is running. */
+    /**
+     * Whether a task is running, and how the last one failed. It needs no lock: the task writes it once, when it ends,
+     * and the sender writes it only while no task is running.
+     */
     private volatile WorkerState state = WorkerState.NEW;
 
     PlaceWorker(
@@ -59,7 +65,7 @@ final class PlaceWorker {
         return state.isRunning();
     }
 
-    /** Has the next retention restore the newest chain on trial in any case. */
+    /** Makes the next retention run do a trial restore of the newest chain, even if nothing is due for deletion. */
     void askForTrial() {
         wantsTrial = true;
     }
@@ -72,7 +78,10 @@ final class PlaceWorker {
         state = state.idle();
     }
 
-    /** Returns false if another process has taken the lease, or has changed the chain. */
+    /**
+     * Starts a full backup on {@code executor}. Returns false if another process has the lease, or has replaced the
+     * chain since {@code seen} was read.
+     */
     boolean beginChain(
             PlaceState seen, ChainReason why, boolean isRetentionDue, boolean isFlushing, Executor executor) {
         Work backup = leased -> fullBackups.send(leased, why.text, (done, total) -> requireRunning());
@@ -83,14 +92,17 @@ final class PlaceWorker {
                 if (!isRetentionDue) {
                     throw e;
                 }
-                // The place may be full of chains that are due.
+                // The place may be full, so delete the expired chains and try again.
                 retain(leased);
                 backup.run(leased);
             }
         });
     }
 
-    /** Returns false if another process has taken the lease, or has changed the chain. */
+    /**
+     * Starts a retention run on {@code executor}. Returns false if another process has the lease, or has replaced the
+     * chain since {@code seen} was read.
+     */
     boolean applyRetention(PlaceState seen, boolean isFlushing, Executor executor) {
         return start(seen, isFlushing, executor, this::retain);
     }
@@ -122,14 +134,14 @@ final class PlaceWorker {
         try {
             executor.execute(() -> run(work, leased));
         } catch (RuntimeException | Error e) {
-            // No thread could be started. If the work counted as running, this process would never begin another.
+            // No thread could be started. If the task still counted as running, this process would never start another.
             state = before;
             throw e;
         }
         return true;
     }
 
-    /** Runs work in a thread for which {@link #stop} waits. */
+    /** Runs a task in a new thread, for which {@link #stop} waits. */
     void startThread(Runnable work) {
         Thread started = new Thread(work, "ferrohsm-backup-full");
         started.setDaemon(true);
@@ -158,7 +170,7 @@ final class PlaceWorker {
                     e instanceof IOException,
                     parts.nanos().getAsLong());
         } finally {
-            // Even if there is no memory for the failure, the work must not count as running.
+            // The task must stop counting as running, even if handling its failure ran out of memory.
             state = after;
             onEnd.run();
         }
@@ -175,7 +187,7 @@ final class PlaceWorker {
         }
     }
 
-    /** Ends the work at its next row or file. */
+    /** Cancels the running task at its next row or file, and waits up to a second for it to end. */
     void stop() throws InterruptedException {
         stopped = true;
         Thread running = thread;
@@ -185,7 +197,7 @@ final class PlaceWorker {
         try {
             fullBackups.close();
         } catch (IOException e) {
-            // The descriptor is released even so, and the content is no longer needed.
+            // The file descriptor is released anyway, and the temporary backup is no longer needed.
         }
     }
 }

@@ -14,11 +14,12 @@ import org.ferrohsm.core.token.SafeSeals;
 import org.ferrohsm.crypto.primitive.Binding;
 
 /**
- * Tells a store, through its place, that a copy of a seal has opened a backup on any machine. The store asks with one empty file, and
- * {@code backup verify} answers with another. Their names are MACs under the root key, so the place cannot forge an answer.
+ * The names of two empty files in a backup place, by which a store learns that a copy of one of its seals has opened a
+ * backup. The store writes the request, and {@code backup verify} writes the receipt, from any machine. Both names are
+ * MACs under the root key, so write access to the place is not enough to forge a receipt.
  *
- * @param request the file with which the store asks
- * @param receipt the file that answers it
+ * @param request the name of the file with which the store asks for the seal to be verified
+ * @param receipt the name of the file that confirms the verification
  */
 public record SealReceipts(SealSlot seal, String request, String receipt) {
     private static final String FOLDER = "verified/";
@@ -33,12 +34,15 @@ public record SealReceipts(SealSlot seal, String request, String receipt) {
         return FOLDER + HexFormat.of().formatHex(mac, 0, 16) + "." + kind;
     }
 
-    /** The requests and receipts that a place has. */
+    /** Lists the names of the requests and receipts in a backup place. */
     public static List<String> in(Place place) throws PlaceException {
         return place.list(FOLDER).stream().map(Place.Item::name).toList();
     }
 
-    /** Asks for each seal that is not verified, and notes the answers. A failure is logged, and keeps nothing from being sent. */
+    /**
+     * Marks each unverified seal as verified if the place has its receipt, and otherwise writes its request. A failure
+     * is only logged, and does not stop backups.
+     */
     static void exchange(SenderParts parts, Place place) {
         String work = "looking for verified seals in " + place.name();
         try {

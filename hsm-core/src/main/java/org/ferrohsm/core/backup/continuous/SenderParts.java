@@ -23,12 +23,12 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
 /**
- * What the senders of one store need.
+ * The dependencies that all backup senders of one store share.
  *
- * @param keys the root keys in this thread's transaction
- * @param onSaved gets the length of the log that a place has, in the transaction that notes it
- * @param staging the folder in which a full backup is written first
- * @param keep how long a chain stays after a newer one has replaced it
+ * @param keys supplies the root keys as of the calling thread's transaction
+ * @param onSaved receives the length of the audit log that a backup place has, in the transaction that records it
+ * @param staging the local folder to which a full backup is written before its upload
+ * @param keep how long a backup chain is kept after a newer one has replaced it
  * @param nanos the monotonic time
  */
 public record SenderParts(
@@ -48,22 +48,24 @@ public record SenderParts(
         FailureLog failures,
         String node,
         Supplier<Histories> histories) {
-    /** Knows the store's other histories. */
+    /** The senders' interface to the component that tracks other histories of the store, such as those of copies. */
     public interface Histories {
-        /** What a new chain continues. */
+        /** Returns this store's history, from which the lineage file of a new backup chain is written. */
         Baseline baseline();
 
-        /** Says that another store has continued one of this one's chains. */
+        /**
+         * Asks for the backup places to be read soon, because another copy of the store has continued a backup chain.
+         */
         void lookSoon();
     }
 
-    /** Checks the rows of a snapshot against the log, and writes a backup of them without its manifest. */
+    /** Checks the rows of a snapshot against the audit log, and writes them as a full backup without its manifest. */
     @FunctionalInterface
     public interface Snapshots {
         BackupFile.Written write(StoreReader tx, OutputStream out, Progress progress);
     }
 
-    /** Restores a chain to a scratch store, and fails as a restore would. */
+    /** Runs a trial restore of a backup chain into a temporary store, and fails where a real restore would. */
     @FunctionalInterface
     public interface Trials {
         void run(Place place, String chainPrefix, Progress progress);

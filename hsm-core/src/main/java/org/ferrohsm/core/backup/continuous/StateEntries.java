@@ -30,8 +30,9 @@ import org.ferrohsm.store.entry.StoreEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store's entries {@code audit.backup.*}, in which continuous backups and maintenance keep their state. Each is authenticated and bound to its name
- * and to the log. One that is not authentic counts as missing, which at worst causes a full backup.
+ * Reads and writes the store entries {@code audit.backup.*}, in which continuous backups and maintenance keep their
+ * state. Each entry has a MAC that binds it to its name and to the audit log. An entry with a wrong MAC counts as
+ * missing. That is safe, because a sender without its state begins again with a full backup.
  */
 public final class StateEntries {
     private static final String PREFIX = EntryKind.PLACE_SETTING.entryName("");
@@ -52,7 +53,10 @@ public final class StateEntries {
         this.root = root;
     }
 
-    /** Until this is called, the log's id comes from a head that nobody has checked. */
+    /**
+     * Sets the authenticated id of the audit log, to which the MACs are bound. Until then, the id is read from the
+     * log's head without verification.
+     */
     void bind(UUID checkedLog) {
         log = checkedLog;
     }
@@ -62,7 +66,7 @@ public final class StateEntries {
         return known != null ? known : AuditHead.claimedBy(tx).log();
     }
 
-    /** The codec for such an entry. A malformed one counts as missing. */
+    /** Returns the codec for one of these entries. It decodes a malformed entry as missing. */
     public static <T> EntryCodec<T> codec(Function<T, Encodable> encoder, Decoder<T> decoder) {
         return new EntryCodec<>(EntryKind.Encoding.DATA_STREAM, content -> encode(encoder.apply(content)), bytes -> {
             try {
@@ -74,7 +78,7 @@ public final class StateEntries {
         });
     }
 
-    /** The codec for an entry that holds a list. */
+    /** Returns the codec for an entry that contains a list. */
     public static <T> EntryCodec<List<T>> listCodec(Function<T, Encodable> encoder, Decoder<T> decoder) {
         return codec(items -> out -> write(out, items.stream().map(encoder).toList()), in -> list(in, decoder));
     }

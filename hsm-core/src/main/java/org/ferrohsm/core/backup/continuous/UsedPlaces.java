@@ -10,13 +10,15 @@ import org.ferrohsm.store.entry.EntryKind;
 import org.ferrohsm.store.entry.StoreEntry;
 
 /**
- * The places that a store has written to. Backups have this list, so a restored store does not take the mount point of a missing disk
- * for a new place.
+ * Records the backup places that a store has written to. Backups include these entries, so a restored store does not
+ * mistake the empty mount point of a missing disk for a new place.
  */
 final class UsedPlaces {
     private static final byte FORMAT = 1;
 
-    /** A restored store has a record RESTORE among these. */
+    /**
+     * How many records at the start of the audit log are searched. A restored store has a RESTORE record among them.
+     */
     private static final int FIRST_RECORDS = 20;
 
     private UsedPlaces() {}
@@ -32,7 +34,10 @@ final class UsedPlaces {
         }
     }
 
-    /** A chain of release 1.1.0 does not have the list, so any place may be the one that it came from. */
+    /**
+     * Whether this store was restored from a backup place. Backups of release 1.1.0 do not list the used places, so a
+     * store that was restored from one must assume that it has used any place.
+     */
     private static boolean isRestoredFromPlace(StoreReader tx) {
         return tx.audit(0, FIRST_RECORDS).stream()
                 .flatMap(row -> AuditRecord.of(row).stream())

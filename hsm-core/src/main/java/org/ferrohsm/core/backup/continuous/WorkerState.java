@@ -7,10 +7,10 @@ import java.util.Optional;
 import org.ferrohsm.core.fault.Fault;
 
 /**
- * Whether a {@link PlaceWorker} is running, and how long it pauses after a failure.
+ * Whether a {@link PlaceWorker} is running a task, and how long it pauses after a failure.
  *
- * @param failure of the last work that has ended. It stays while that work is tried again
- * @param beganInFlush whether the last work began while a flush was waiting
+ * @param failure the failure of the last task that ended, if it failed. It stays set during a retry
+ * @param beganInFlush whether the last task began while a flush was waiting
  */
 record WorkerState(boolean isRunning, Optional<Failure> failure, boolean beganInFlush) {
     static final WorkerState NEW = new WorkerState(false, Optional.empty(), false);
@@ -18,7 +18,11 @@ record WorkerState(boolean isRunning, Optional<Failure> failure, boolean beganIn
     private static final long LONGEST_PLACE_PAUSE_SECONDS = 5;
     private static final long LONGEST_PAUSE_SECONDS = 60;
 
-    /** @param nanos when the work failed */
+    /**
+     * The failure of a task, and the pause before the next attempt.
+     *
+     * @param nanos the monotonic time of the failure
+     */
     record Failure(Fault fault, String text, long nanos, long pauseSeconds) {}
 
     WorkerState started(boolean isFlushing) {
@@ -29,7 +33,10 @@ record WorkerState(boolean isRunning, Optional<Failure> failure, boolean beganIn
         return new WorkerState(false, Optional.empty(), beganInFlush);
     }
 
-    /** Lengthens the pause: by a second if the place has failed, which is cheap to ask again, and otherwise to twice its length. */
+    /**
+     * Returns the state after a failure. The first pause lasts one second. It grows by a second if the backup place
+     * failed, because such a retry is cheap, and doubles after other failures. Both have an upper limit.
+     */
     WorkerState failed(Fault fault, String text, boolean isOfPlace, long nanos) {
         long pause = failure.map(last -> isOfPlace
                         ? Math.min(last.pauseSeconds + 1, LONGEST_PLACE_PAUSE_SECONDS)
@@ -38,7 +45,7 @@ record WorkerState(boolean isRunning, Optional<Failure> failure, boolean beganIn
         return new WorkerState(false, Optional.of(new Failure(fault, text, nanos, pause)), beganInFlush);
     }
 
-    /** Whether a failure still keeps work from beginning. A flush gets one attempt, however long the pause is. */
+    /** Whether the last failure still prevents a new attempt. A flush gets one attempt, however long the pause is. */
     boolean isPaused(boolean isFlushing, long nanos) {
         return failure.filter(last -> isFlushing
                         ? beganInFlush
