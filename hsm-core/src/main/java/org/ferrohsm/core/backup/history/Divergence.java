@@ -12,27 +12,31 @@ import org.ferrohsm.core.backup.restore.Baseline;
 import org.ferrohsm.core.backup.restore.Branch;
 
 /**
- * All that a process knows of its store's other histories.
+ * Everything that a process knows about other histories of its store, such as those of a copy or from before a
+ * rollback.
  *
- * @param explained for each branch, the traces that belong to it
- * @param unknown the traces that belong to none
- * @param olderNodes the nodes of release 1.1.0 or earlier, if there is another history
+ * @param explained each known branch, with the traces that belong to it
+ * @param unknown the traces that belong to no known branch
+ * @param olderNodes the nodes that run release 1.1.0 or earlier; filled in only if there is another history to settle
  */
 public record Divergence(List<Explained> explained, List<Trace> unknown, List<String> olderNodes) {
-    /** A branch, and the points of the traces that it has. */
+    /** A branch, with the log states of the traces that its records explain. */
     public record Explained(Branch branch, List<LogPoint> traces) {}
 
-    /** The branches on which a person has to decide. */
+    /** Returns the branches on which an operator has to decide. */
     public List<Explained> open() {
         return explained.stream().filter(each -> each.branch.isOpen()).toList();
     }
 
-    /** The points of the traces that only a person can settle. */
+    /** Returns the log states of the traces that only an operator can settle: those in no branch or in an open one. */
     Stream<LogPoint> waiting() {
         return Stream.concat(unknown.stream().map(Trace::point), open().stream().flatMap(each -> each.traces.stream()));
     }
 
-    /** What has to wait. */
+    /**
+     * Returns the operations that the store must refuse. All keys stop if records of this audit log's other history are
+     * unknown, or if a node is too old. Otherwise the changes in the open branches determine what is refused.
+     */
     Hold hold() {
         List<Branch> open = open().stream().map(Explained::branch).toList();
         Optional<String> unread = unknown.stream()
@@ -59,7 +63,7 @@ public record Divergence(List<Explained> explained, List<Trace> unknown, List<St
                                 .toList());
     }
 
-    /** What has happened, for anybody. It names no key and no path. */
+    /** Describes a branch in a sentence that any caller may see, because it names no key and no path. */
     public static String sentence(Branch branch) {
         return switch (branch.relation()) {
             case SAME ->

@@ -13,9 +13,9 @@ import org.ferrohsm.audit.record.LogFork;
 import org.ferrohsm.core.backup.continuous.StateEntries;
 
 /**
- * Another history that has been settled, and when.
+ * Another history of the store that has been settled, with the outcome and the time of that decision.
  *
- * @param writer who wrote its end, and when; empty if its records were not known
+ * @param writer which node wrote the history's last record, and when; empty if its records were not known
  */
 public record Fork(UUID log, long from, LogPoint end, LogFork.Outcome outcome, String writer, long millis)
         implements StateEntries.Encodable {

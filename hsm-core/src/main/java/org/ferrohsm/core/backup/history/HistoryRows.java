@@ -30,9 +30,15 @@ import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
-/** Reads and writes what the store knows of its other histories. Only the methods that take a transaction may be called in one. */
+/**
+ * Reads and writes the store entries that describe the store's other histories. Only the methods that take a
+ * transaction may be called inside one.
+ */
 final class HistoryRows {
-    /** A restore writes a few records for each token, and then names the old log. */
+    /**
+     * How many audit records are read at a time to find the origin of a restored store. A restore writes a few records
+     * for each token before the one that names the old log.
+     */
     private static final int PAGE = 64;
 
     private static final Set<String> OF_RESTORE = Stream.of(
@@ -46,7 +52,12 @@ final class HistoryRows {
     private final ContinuousBackups backups;
     private final StateEntries entries;
 
-    /** The entry as it was stored, and what of it counts. */
+    /**
+     * The result of loading the entry of settled histories.
+     *
+     * @param stored the log head in the stored entry, by which a concurrent change is detected
+     * @param settled the entry's content if it is valid for this audit log, and otherwise no settled histories
+     */
     record Loaded(LogPoint stored, Settled settled) {}
 
     HistoryRows(UncheckedStore store, AuditLog audit, LogHistory history, ContinuousBackups backups) {
@@ -71,7 +82,10 @@ final class HistoryRows {
         return unlessDamaged(() -> entries.load(tx, Settled.ENTRY).orElse(Settled.NOTHING), Settled.NOTHING);
     }
 
-    /** After a rotation of the root key, reading a damaged entry fails. That must not keep the places from being compared. */
+    /**
+     * Runs a read, and returns {@code otherwise} if the entry is damaged. After a rotation of the root key, reading a
+     * damaged entry throws, and that must not prevent comparing the store with its backup places.
+     */
     private static <T> T unlessDamaged(Supplier<T> reading, T otherwise) {
         try {
             return reading.get();
@@ -90,7 +104,10 @@ final class HistoryRows {
         return stored(tx).head().equals(loaded.stored);
     }
 
-    /** Fails if another process has changed the entry since it was loaded. */
+    /**
+     * Saves the settled histories, and removes the shared traces that they excuse. Fails if another process has changed
+     * the entry since it was loaded.
+     */
     void save(StoreWriter tx, Loaded before, Settled after) {
         if (!isCurrent(tx, before)) {
             throw Fault.FUNCTION_FAILED.because("another node has just dealt with the store's history: try again");
@@ -105,7 +122,11 @@ final class HistoryRows {
         return unlessDamaged(() -> SharedTraces.load(entries, tx), SharedTraces.NONE);
     }
 
-    /** A node of release 1.1.0 knows no traces, but refuses a store that is marked, as it would mark one that it saw go back. */
+    /**
+     * Saves traces in the store for its other processes. If this process has seen the store lose records, it also marks
+     * the store as having lost commits. A node of release 1.1.0 does not read traces, but it refuses a store with that
+     * mark, which it would set itself in the same situation.
+     */
     void share(Collection<Trace> traces, boolean hasSeenLoss) {
         store.write(tx -> traces(tx).with(traces).save(entries, tx));
         if (hasSeenLoss) {
@@ -114,9 +135,11 @@ final class HistoryRows {
     }
 
     /**
-     * Runs a transaction that settles traces. If they are the last, the mark goes first, because one without traces stops all keys.
+     * Runs a transaction that settles traces, and updates the store's mark for lost commits. If these are the last
+     * shared traces, the mark is cleared before the transaction, because a mark without traces stops all keys. It is
+     * set again if the transaction fails.
      *
-     * @param settled their points, where {@link LogPoint#START} stands for such a mark
+     * @param settled the log states of the traces; {@link LogPoint#START} stands for a mark without traces
      */
     void settling(Collection<LogPoint> settled, Runnable transaction) {
         List<LogPoint> shared =
@@ -159,7 +182,11 @@ final class HistoryRows {
         return Optional.empty();
     }
 
-    /** An entry of the senders counts only if the log has its last chain, because it may have been kept while the rest was rewound. */
+    /**
+     * Returns this store's history, with which the chains in a backup place are compared. A sender's list of backup
+     * chains counts only if the audit log has passed through the end of its furthest chain, because that entry may have
+     * been kept while the rest of the store was rolled back.
+     */
     Baseline baseline() {
         Settled settled = load().settled;
         Stream<ChainEnd> sent = unlessDamaged(backups::chainsByEntry, List.<List<ChainEnd>>of()).stream()
@@ -178,7 +205,10 @@ final class HistoryRows {
                 Set.copyOf(settled.copies()));
     }
 
-    /** Damage does not count, because whoever has rewound the store can also remove the record that would show it. */
+    /**
+     * Whether the audit log has passed through this state, or has archived the records around it. Damaged records do
+     * not count as proof, because whoever rolled the store back could also remove the record that would show it.
+     */
     private boolean isProved(LogPoint point) {
         return !history.has(point).mayDiffer();
     }

@@ -45,22 +45,31 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
 /**
- * Learns of a store's other histories from what this process has seen, from the anchors, from the places and from other processes.
- * It records those that have only uses, and holds back what the others concern (ADR 109).
+ * Watches for other histories of a store, such as those of a copy or from before a rollback (ADR 109). Its sources are
+ * the records that this process has seen, the anchors, the backup places and the store's other processes. If another
+ * history only used keys, it records that and continues. Otherwise it makes the store refuse the affected operations
+ * until an operator decides.
  *
- * <p>Nothing here may be called in a transaction, and no client's call waits for its lock.
+ * <p>No method may be called inside a transaction, except {@link #lookSoon} and those that take one. No client's call
+ * waits for this object's lock.
  */
 public final class HistoryWatch implements LogHistory.Observer, SenderParts.Histories {
     private static final Duration LOOK_EVERY = Duration.ofMinutes(1);
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-    /** How long a start waits for a place that has shown another history, and a person for any place. */
+    /**
+     * How long the start of a process waits for a backup place that has shown another history, and how long
+     * {@code store resume} waits for any place.
+     */
     private static final Duration LONG_PATIENCE = Duration.ofMinutes(1);
 
     private static final int MOST_LOSSES = 8;
     private static final String WORK = "comparing the store with its history";
 
-    /** The mark that a node of release 1.1.0 leaves in PostgreSQL names no record. */
+    /**
+     * The trace that stands for the mark for lost commits, which a node of release 1.1.0 leaves in PostgreSQL. That
+     * mark names no audit record.
+     */
     private static final Trace MARK = new Trace(
             LogPoint.START,
             false,
@@ -80,20 +89,25 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
 
     private final Map<LogPoint, Trace> traces = new ConcurrentHashMap<>();
 
-    /** When the checkpoints among them were signed. */
+    /** The time of signing of each trace that is a checkpoint. */
     private final Map<LogPoint, Instant> signedAt = new ConcurrentHashMap<>();
 
-    /** The traces that other processes cannot find by themselves. */
+    /** The traces that must be saved in the store, because other processes cannot find them by themselves. */
     private final Set<LogPoint> unshared = ConcurrentHashMap.newKeySet();
 
-    /** The last records of use that the store has lost before this process's eyes. */
+    /** For each recent rollback that this process has observed, the lost audit records that only used keys. */
     private final Deque<Stretch> losses = new ConcurrentLinkedDeque<>();
 
     private final AtomicBoolean hasNews = new AtomicBoolean();
     private volatile SharedTraces shared = SharedTraces.NONE;
     private volatile long nextLook;
 
-    /** @param isOff for a process that can only write a backup, and is told to accept a loss */
+    /**
+     * Creates a watch with one reader for each backup place.
+     *
+     * @param isOff whether to refuse nothing, for a store that is opened with {@code accept-loss=true} and so can only
+     *     be backed up
+     */
     public HistoryWatch(
             SenderParts parts,
             LogHistory history,
@@ -113,7 +127,10 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
         this.isOff = isOff;
     }
 
-    /** Looks before the first client is served. A store that is damaged or full still opens. */
+    /**
+     * Runs the first comparison, before any client is served. Failures are logged and not thrown, so that a damaged or
+     * full store still opens.
+     */
     public void start() {
         attempt(this::hasSharedNews);
         attempt(() -> {
@@ -125,7 +142,10 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
         });
     }
 
-    /** Does one second's work. */
+    /**
+     * Runs the periodic check, which is due once a second. It looks for a rollback and for traces from other processes,
+     * reads the backup places if there is news or a minute has passed, and updates what the store refuses.
+     */
     public void step() {
         attempt(() -> {
             boolean hasLost = hasGoneBack();
@@ -164,7 +184,12 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
         nextLook = parts.nanos().getAsLong();
     }
 
-    /** Reads the places now. */
+    /**
+     * Reads the backup places now, updates what the store refuses, and returns what is known of other histories.
+     *
+     * @param isPatient whether to check every backup chain for new files, and to wait up to a minute instead of a few
+     *     seconds
+     */
     public Divergence look(boolean isPatient) {
         try {
             hasGoneBack();
@@ -213,7 +238,8 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
         if (checkpoints.isEmpty()) {
             return true;
         }
-        // A judgement in between would stop the keys before the places have been asked.
+        // The lock keeps another thread from evaluating the new traces, and so stopping all keys, before the backup
+        // places have been read.
         synchronized (this) {
             if (!traces.keySet().containsAll(checkpoints)) {
                 signedAt.putAll(signed);
@@ -222,8 +248,8 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
                 await(readPlaces(), PATIENCE);
             }
             Divergence found = judge();
-            // Until a person has decided, the anchor gets nothing, so that each start finds these checkpoints at its
-            // end.
+            // Until an operator has decided, the anchor gets no new checkpoint. These then remain its latest, so every
+            // process finds them when it starts.
             return found.olderNodes().isEmpty() && found.waiting().noneMatch(checkpoints::contains);
         }
     }
@@ -237,12 +263,15 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
                     .map(Map.Entry::getKey)
                     .toList();
         } catch (HsmException | StoreException e) {
-            // The judgement that follows fails in the same way, and stops the keys.
+            // The call of judge() that follows fails in the same way, and stops all keys.
             return List.copyOf(checkpoints.keySet());
         }
     }
 
-    /** A checkpoint whose records no place has would stop all keys if the store lost them. */
+    /**
+     * Sends the audit records to a backup place before an anchor gets a checkpoint of them. If the store then lost
+     * those records and no place had them, the checkpoint would stop all keys.
+     */
     @Override
     public void beforeAnchoring(long size) {
         backups.sendFirst(size, PATIENCE);
@@ -279,12 +308,15 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (TimeoutException | ExecutionException e) {
-            // The step after its end judges what it has found.
+            // The reading continues in the background, and the first step after its end evaluates the result.
         }
         return reading.isDone();
     }
 
-    /** Imposes what follows from all that is known, and records what needs no person. */
+    /**
+     * Evaluates all that is known of other histories, and sets the operations that the store refuses. It also shares
+     * new traces with other processes, and settles the histories that need no operator.
+     */
     private synchronized Divergence judge() {
         hasNews.set(false);
         HistoryRows.Loaded loaded;
@@ -293,7 +325,8 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
             loaded = rows.load();
             found = divergence(loaded.settled());
         } catch (RuntimeException e) {
-            // Whoever has rewound the database can also make a query fail.
+            // Whoever rolled back the database can also make a query fail, so stop all keys if there is any sign of
+            // another history.
             if (!traces.isEmpty()
                     || isBlind()
                     || looks.stream()
@@ -348,7 +381,11 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
         return history.has(point) == LogHistory.Presence.YES;
     }
 
-    /** What a place showed last stays true while it is away, unless the newest store has been put back since. */
+    /**
+     * Returns the known branches, from the backup places and from rollbacks that this process has observed. The last
+     * result of an unreachable place still counts. A branch is dropped if the store now contains its end, as it does
+     * after the newest copy of the store has been put back.
+     */
     private List<Branch> branches(Settled settled) {
         List<LogPoint> ends = settled.ends();
         return Branch.tips(Stream.concat(
@@ -370,7 +407,11 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
         return found;
     }
 
-    /** A process that starts while the place is away, or that lacks {@code backup.to}, must know of an open branch too. */
+    /**
+     * Saves the traces that other processes need in the store, including one for each open branch of this audit log. A
+     * process that lacks {@code backup.to}, or starts while the backup place is unreachable, cannot find the branch
+     * itself.
+     */
     private void share(Divergence found) {
         found.open().stream()
                 .map(Divergence.Explained::branch)
@@ -396,9 +437,10 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
     }
 
     /**
-     * Ends the hold of a branch, and of traces that belong to none.
+     * Records an operator's decision on a branch and on traces that belong to no branch, and lifts the refusals that
+     * they caused.
      *
-     * @param transaction runs its argument in the transaction that has the approvals
+     * @param transaction runs its argument inside the transaction that has the approvals for the decision
      */
     public synchronized void settle(
             Optional<Branch> branch,
@@ -421,12 +463,12 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
         return rows.baseline();
     }
 
-    /** The histories that have been settled, oldest first. */
+    /** Returns the other histories that have been settled, oldest first. */
     public List<Fork> forks() {
         return store.read(rows::stored).forks();
     }
 
-    /** The chains of those histories, which are never deleted. */
+    /** Returns the backup chains of the other histories that have been settled. Retention never deletes them. */
     public List<String> keptChains() {
         return store.read(rows::stored).chains().stream()
                 .filter(end -> !end.isOwn())
@@ -434,7 +476,7 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
                 .toList();
     }
 
-    /** A sentence for each place that the last look has not read. */
+    /** Returns a sentence for each backup place whose last reading failed, or that has not responded yet. */
     public List<String> unread() {
         return looks.stream()
                 .flatMap(
@@ -445,7 +487,7 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
                 .toList();
     }
 
-    /** A sentence for each chain that could not be compared with the store. */
+    /** Returns a sentence for each backup chain that could not be compared with the store. */
     public List<String> doubts() {
         return looks.stream()
                 .flatMap(look -> look.found().doubts().entrySet().stream()
@@ -455,7 +497,9 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
                 .toList();
     }
 
-    /** Reads the rows of a branch, and of the states before it. */
+    /**
+     * Returns a reader for the store's rows in the backup place that has this branch, at the branch's end or earlier.
+     */
     public ChainStates states(Branch branch) {
         return looks.stream()
                 .map(look -> look.reader)

@@ -13,7 +13,10 @@ import org.ferrohsm.core.backup.restore.Baseline;
 import org.ferrohsm.core.backup.restore.HistoryReader;
 import org.ferrohsm.store.api.StoreException;
 
-/** Reads one place in a thread of its own, so that a place that hangs delays nothing else. It keeps the last result. */
+/**
+ * Searches one backup place for other histories, and keeps the last result. It reads on a separate thread, so that a
+ * place that hangs delays nothing else.
+ */
 final class PlaceLook {
     final HistoryReader reader;
 
@@ -34,7 +37,10 @@ final class PlaceLook {
         this.onEnd = onEnd;
     }
 
-    /** Returns a reading that begins after this call. At most one waits behind the one that is running. */
+    /**
+     * Schedules a reading of the place, and returns the future of one that begins after this call. At most one reading
+     * waits behind the running one, and further callers share it.
+     */
     synchronized CompletableFuture<?> start(Supplier<Baseline> baseline, Supplier<HistoryReader.Depth> depth) {
         if (running.isDone()) {
             running = next;
@@ -53,7 +59,7 @@ final class PlaceLook {
             failures.succeeded(work);
         } catch (PlaceException e) {
             isBlind = false;
-            // The place's sender reports that.
+            // This is not logged, because the place's sender reports the same failure.
             problem = Optional.of(String.valueOf(e.getMessage()));
         } catch (IOException | RuntimeException | Error e) {
             problem = Optional.of(failures.failed(work, e));
@@ -67,12 +73,12 @@ final class PlaceLook {
         return found;
     }
 
-    /** Why the last reading has failed. */
+    /** Returns why the last reading failed or that none has ended yet; empty after a successful reading. */
     Optional<String> problem() {
         return problem;
     }
 
-    /** Whether the place has never been read because the store fails. */
+    /** Whether the place has never been compared with the store, and the last attempt failed in reading the store. */
     boolean isBlind() {
         return isBlind;
     }

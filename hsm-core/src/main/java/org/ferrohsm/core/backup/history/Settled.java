@@ -22,13 +22,14 @@ import org.ferrohsm.store.entry.EntryKind;
 import org.ferrohsm.store.entry.StoreEntry;
 
 /**
- * What a history has accounted for. The entry counts only in a log that has had the state {@code head}, so whoever rewinds the store
- * cannot take it along.
+ * The store entry that lists the other histories which have been settled, and the backup chains which have been
+ * accounted for. It is valid only in an audit log that has passed through the state {@code head}, so whoever rolls the
+ * store back cannot keep its decisions by copying the entry.
  *
- * @param chains those that need not be read again
- * @param forks the last records LOG_FORK
- * @param excused the points of the last traces that belong to those histories
- * @param copies the logs of restored stores that have been set aside
+ * @param chains the positions up to which backup chains need not be read again
+ * @param forks the content of the most recent LOG_FORK records
+ * @param excused the log states of the most recent traces that belong to the settled histories
+ * @param copies the ids of the audit logs of restored stores that have been set aside
  */
 record Settled(
         LogPoint head,
@@ -49,8 +50,9 @@ record Settled(
     private static final int MOST_EXCUSED = 2048;
 
     /**
-     * Whether a trace has been settled. An anchor shows only some checkpoints at a time, so a person's decision also covers those in the
-     * range of that history that were signed before it.
+     * Whether a trace belongs to a settled history. An anchor shows only some checkpoints at a time, so an operator's
+     * decision also covers every checkpoint that lies in that history's range of records and was signed before the
+     * decision.
      */
     boolean excuses(UUID log, LogPoint trace, Instant signed) {
         return excused.contains(trace)
@@ -62,7 +64,7 @@ record Settled(
                                 && signed.getEpochSecond() < fork.millis() / 1000);
     }
 
-    /** The ends of the histories whose records were known. */
+    /** Returns the last log state of each settled history whose records were known. */
     List<LogPoint> ends() {
         return Stream.concat(
                         forks.stream().filter(Fork::isKnown).map(Fork::end),
@@ -70,7 +72,11 @@ record Settled(
                 .toList();
     }
 
-    /** {@code isListed} says whether a chain may still be in a place. */
+    /**
+     * Returns a copy with a new head and origin, and with more backup chains and excused traces.
+     *
+     * @param isListed says whether a chain may still be in a backup place; the other chains are dropped
+     */
     Settled with(
             LogPoint now,
             Optional<RestoredFrom> restored,
@@ -88,7 +94,10 @@ record Settled(
                 copies);
     }
 
-    /** The lineages of later chains repeat these marks, so a restore sees them after the records LOG_FORK have been pruned. */
+    /**
+     * Returns a copy in which these backup chains are marked as set aside. The lineage files of later chains repeat the
+     * marks, so a restore sees them even after the LOG_FORK records have been pruned.
+     */
     Settled withSetAside(List<ChainEnd> ends) {
         return with(head, origin, ends.stream().map(ChainEnd::setAside).toList(), any -> true, List.of());
     }

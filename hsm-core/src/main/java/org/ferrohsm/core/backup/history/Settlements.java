@@ -19,7 +19,12 @@ import org.ferrohsm.core.backup.restore.Branch;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.store.api.StoreWriter;
 
-/** Records that other histories have been settled. {@code signedAt} says when the checkpoints among the traces were signed. */
+/**
+ * Records decisions on other histories of the store, as LOG_FORK records in the audit log and in the entry
+ * {@link Settled}.
+ *
+ * @param signedAt the time of signing of each trace that is a checkpoint
+ */
 record Settlements(
         SenderParts parts,
         LogHistory history,
@@ -28,7 +33,7 @@ record Settlements(
         Map<LogPoint, Instant> signedAt) {
     private static final int MOST_POSTDATED = 32;
 
-    /** See {@link HistoryWatch#settle}. */
+    /** Records an operator's decision on a branch and on unexplained traces, for {@link HistoryWatch#settle}. */
     void byPerson(
             Optional<Divergence.Explained> other,
             List<Trace> unknown,
@@ -74,7 +79,10 @@ record Settlements(
                 }));
     }
 
-    /** Settles the branches that have only uses, and notes the chains that need not be read again. */
+    /**
+     * Settles the branches that need no operator, because they only used keys or have been decided before. It also
+     * records which backup chains need not be read again.
+     */
     void ofUses(HistoryRows.Loaded loaded, Divergence found) {
         List<Divergence.Explained> harmless = found.explained().stream()
                 .filter(each -> !each.branch().isOpen())
@@ -90,7 +98,8 @@ record Settlements(
                     points(harmless, List.of()),
                     () -> parts.store().write(tx -> {
                         if (!rows.isCurrent(tx, loaded)) {
-                            // Another node was faster, and the next look sees what is left.
+                            // Another node has changed the entry first. The next comparison finds whatever is still
+                            // unsettled.
                             return false;
                         }
                         Settled after = before;
@@ -104,7 +113,11 @@ record Settlements(
         }
     }
 
-    /** An auditor excuses no checkpoint that was signed long after its fork's record, so a late one needs that record again. */
+    /**
+     * Returns the LOG_FORK record to write for a branch that needs no operator, if any. A branch that is already
+     * settled gets its record again if one of its checkpoints was signed after the last such record, because an audit
+     * does not excuse a checkpoint that was signed long after the record.
+     */
     private Optional<Fork> recordOf(Divergence.Explained harmless, Settled before) {
         Branch branch = harmless.branch();
         if (!branch.isSettled()) {
@@ -119,7 +132,10 @@ record Settlements(
                 .map(fork -> fork(branch, fork.outcome()));
     }
 
-    /** Adds a record for each checkpoint that a wrong clock has dated in the future, since only one that names its root excuses it. */
+    /**
+     * Returns {@code fork}, preceded by one more record for each checkpoint that a wrong clock has dated in the future.
+     * An audit excuses such a checkpoint only if a LOG_FORK record names its root hash.
+     */
     private Stream<Fork> withPostdated(Fork fork, List<LogPoint> traces) {
         Instant latest = Instant.ofEpochMilli(fork.millis()).plus(RecordedFork.SKEW);
         Stream<Fork> named = traces.stream()

@@ -15,10 +15,12 @@ import org.ferrohsm.store.entry.EntryKind;
 import org.ferrohsm.store.entry.StoreEntry;
 
 /**
- * The traces that processes have left for each other. Each reads the entry once a second, and keeps what it has read, so removing the
- * entry frees no running process.
+ * The store entry through which processes tell each other of traces, which are log states that the store has lost. Each
+ * process reads it once a second and remembers what it has read, so deleting the entry does not unblock a running
+ * process.
  *
- * @param settledAt the length of the log when a history was last settled, by which the others learn of that
+ * @param settledAt the length of the audit log when a history was last settled; a new value tells the other processes
+ *     of the decision
  */
 record SharedTraces(List<Trace> traces, long settledAt) implements StateEntries.Encodable {
     static final SharedTraces NONE = new SharedTraces(List.of(), 0);
@@ -38,7 +40,7 @@ record SharedTraces(List<Trace> traces, long settledAt) implements StateEntries.
         return this;
     }
 
-    /** Whether there is room for a trace that it lacks. */
+    /** Whether the entry lacks this trace and has room for it. */
     boolean needs(Trace trace) {
         return traces.size() < MOST
                 && traces.stream().noneMatch(known -> known.point().equals(trace.point()));

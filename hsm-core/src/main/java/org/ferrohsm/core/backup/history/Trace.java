@@ -9,10 +9,11 @@ import org.ferrohsm.audit.log.LogPoint;
 import org.ferrohsm.core.backup.continuous.StateEntries;
 
 /**
- * A state that the store has had, and that its log lacks. No key works until a known history has it, or it is set aside.
+ * Evidence of another history: a state that the audit log once had, and that the store's log does not contain. No key
+ * works until the records of a known history explain it, or an operator sets it aside.
  *
- * @param isCheckpoint whether the point has a root, and not a leaf hash
- * @param sentence what has shown it
+ * @param isCheckpoint whether the point's hash is a checkpoint's root hash, and not the leaf hash of the last record
+ * @param sentence a description of the evidence, for messages
  */
 public record Trace(LogPoint point, boolean isCheckpoint, String sentence) implements StateEntries.Encodable {
     @Override

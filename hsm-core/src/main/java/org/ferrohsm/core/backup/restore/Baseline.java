@@ -16,12 +16,13 @@ import org.ferrohsm.core.backup.ChainEnd;
 import org.ferrohsm.core.backup.RestoredFrom;
 
 /**
- * The history with which the chains of a place are compared: that of a running store, or of the chain that is to be restored.
+ * The history with which the backup chains in a backup place are compared: that of a running store, or that of the
+ * chain to be restored.
  *
- * @param origin where its log came from, if a restore began it
- * @param known the chains that it has accounted for
- * @param settled the ends of the other histories that it has taken or set aside
- * @param copies the logs of the restored stores that it has set aside
+ * @param origin the audit log from which this one was restored, if any
+ * @param known the chains that this history has accounted for, by name
+ * @param settled the last log states of the other histories that it has merged or set aside
+ * @param copies the ids of the audit logs of restored stores that it has set aside
  */
 public record Baseline(
         UUID log,
@@ -30,19 +31,21 @@ public record Baseline(
         NavigableMap<String, ChainEnd> known,
         Collection<LogPoint> settled,
         Set<UUID> copies) {
-    /** How a log is related to this one. */
+    /** How another audit log is related to the baseline's log. */
     public enum Relation {
         SAME,
-        /** A restore has replaced it by this log. */
+        /** The other log is older: a restore has replaced it with the baseline's log. */
         REPLACED,
-        /** A restore has replaced this log by it. */
+        /** The other log is newer: a restore has replaced the baseline's log with it. */
         REPLACEMENT
     }
 
     /**
-     * How the logs of one store are related to this one. Restores order them, and only for two restores of one log does the clock.
+     * Returns how another audit log is related to this one; empty if it has no known relation or has been set aside. If
+     * one log descends from the other through restores, that decides which is newer. The times of the restores decide
+     * only between logs of which neither descends from the other.
      *
-     * @param origins for each log that has a lineage, the origin that it names
+     * @param origins for each log that has a lineage file, the origin that the file names
      */
     Optional<Relation> relationOf(UUID other, Map<UUID, Optional<RestoredFrom>> origins) {
         if (other.equals(log)) {
@@ -61,7 +64,7 @@ public record Baseline(
                         : Relation.REPLACED);
     }
 
-    /** The restore that has replaced {@code ancestor}, if it is {@code first} or one that has led to it. */
+    /** Follows the origins back from {@code first}, and returns the restore that replaced the log {@code ancestor}. */
     private static Optional<RestoredFrom> restoreOf(
             UUID ancestor, Optional<RestoredFrom> first, Map<UUID, Optional<RestoredFrom>> origins) {
         return Stream.iterate(
@@ -74,7 +77,10 @@ public record Baseline(
                 .findFirst();
     }
 
-    /** Whether a state of a related log is part of this history. Of a replaced log, the store knows only the state that was restored. */
+    /**
+     * Returns whether this history has passed through a state of a related audit log. Of a log that a restore has
+     * replaced, the store knows only the restored state, so earlier states are reported as {@code ARCHIVED}.
+     */
     LogHistory.Presence shares(UUID other, LogPoint point, Map<UUID, Optional<RestoredFrom>> origins) {
         if (other.equals(log)) {
             return has.apply(point);
@@ -88,10 +94,11 @@ public record Baseline(
     }
 
     /**
-     * Whether a file was there when the restore ran, which has said that it passes over it. Its time alone does not show that, because
-     * the replaced machine's clock may be slow.
+     * Whether a file of a replaced audit log already existed when the restore ran. The restore then reported what it
+     * left out, so the file is no new history. The record count is compared as well as the time, because the replaced
+     * machine's clock may be slow.
      *
-     * @param records how many records its log has at its end
+     * @param records the length of the audit log at the end of the file
      */
     boolean hasPassedOver(Relation relation, UUID other, long records, long millis) {
         return relation == Relation.REPLACED

@@ -18,13 +18,16 @@ import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.core.backup.ChainEnd;
 
 /**
- * Another history of a store, from where it leaves a {@link Baseline}.
+ * Another history of a store, from the point where its audit log forks from a {@link Baseline}.
  *
- * @param chains the chain that has its end, and then those that have a part of it; empty if only a process has seen it
- * @param from the last state that both histories are known to have had
- * @param since the end of the part that has been settled before, or else {@code from}
- * @param parts its records. More than one, or a first one that does not begin at {@code from}, means that some are missing
- * @param isUnderOwnRoot false if its files have another root key than the baseline's, which a thief of an old key can arrange
+ * @param chains the backup chain that has the branch's end, followed by those that have earlier parts; empty if the
+ *     branch is known only from a process's memory
+ * @param from the last log state that both histories are known to share
+ * @param since the end of the part that has already been settled, or {@code from} if there is none
+ * @param parts its audit records. Some are missing if there are several parts, or if the first does not begin at
+ *     {@code from}
+ * @param isUnderOwnRoot false if its files use another root key than the baseline's. Someone who has stolen an old root
+ *     key could have written such files
  */
 public record Branch(
         UUID log,
@@ -35,13 +38,13 @@ public record Branch(
         LogPoint since,
         List<Stretch> parts,
         boolean isUnderOwnRoot) {
-    /** Records of use that a process has seen. */
+    /** Returns a branch for lost audit records that this process has seen, and that only used keys. */
     public static Branch ofUses(UUID log, Stretch uses, Collection<LogPoint> settled) {
         return new Branch(log, Baseline.Relation.SAME, "", List.of(), uses.start(), uses.start(), List.of(uses), true)
                 .knowing(settled);
     }
 
-    /** The same branch for a history that has settled these ends. */
+    /** Returns a copy whose settled part ends at the last of these log states that lies on the branch, if any does. */
     public Branch knowing(Collection<LogPoint> settled) {
         LogPoint last = settled.stream()
                 .filter(this::contains)
@@ -50,7 +53,7 @@ public record Branch(
         return new Branch(log, relation, place, chains, from, last, parts, isUnderOwnRoot);
     }
 
-    /** Leaves out each branch that is the beginning of another, and gives that one its chains. */
+    /** Merges each branch that is a prefix of another into the longer one, and returns the branches that remain. */
     public static List<Branch> tips(Stream<Branch> branches) {
         List<Branch> tips = new ArrayList<>();
         branches.sorted(Comparator.<Branch>comparingLong(each -> -each.end().count())
@@ -62,7 +65,7 @@ public record Branch(
         return tips;
     }
 
-    /** This branch as the continuation of an earlier one, whose records it may lack. */
+    /** Returns this branch joined to an earlier one that it continues, with the backup chains and records of both. */
     Branch after(Branch earlier) {
         List<ChainEnd> both = Stream.concat(chains.stream(), earlier.chains.stream())
                 .distinct()
@@ -99,12 +102,15 @@ public record Branch(
         return since.equals(end());
     }
 
-    /** Whether all records that are not settled are known. */
+    /** Whether all audit records after the settled part are known. */
     public boolean isComplete() {
         return last().contains(since);
     }
 
-    /** Whether no person has decided on a part of it, because all that is settled has only records of use. */
+    /**
+     * Whether no operator has decided on any part of the branch: nothing is settled, or the settled part only used
+     * keys.
+     */
     public boolean isUndecided() {
         Stretch first = parts.get(0);
         return since.equals(from)
@@ -113,7 +119,7 @@ public record Branch(
                         && first.changes().stream().allMatch(record -> record.seq() >= since.count()));
     }
 
-    /** The known changes that are not settled. */
+    /** Returns the known audit records of changes after the settled part. */
     public List<AuditRecord> changes() {
         return parts.stream()
                 .flatMap(part -> part.changes().stream())
@@ -121,12 +127,15 @@ public record Branch(
                 .toList();
     }
 
-    /** Whether a person has to decide on it. */
+    /** Whether an operator has to decide on the branch, because its unsettled part has changes or unknown records. */
     public boolean isOpen() {
         return !isSettled() && (!isComplete() || !changes().isEmpty());
     }
 
-    /** The state after its last change, which stays the same while a copy goes on using keys. */
+    /**
+     * Returns the log state after the branch's last change, or its end if that is unknown. Unlike the end, this state
+     * stays the same while a running copy of the store only uses keys.
+     */
     public LogPoint lastChange() {
         return changes().stream()
                 .reduce((earlier, later) -> later)
@@ -135,7 +144,7 @@ public record Branch(
                 .orElseGet(this::end);
     }
 
-    /** Who wrote its end, and when. */
+    /** Returns a phrase for messages that says which node wrote the branch's last record, and when. */
     public String writer() {
         return "the node " + last().node() + " until "
                 + Instant.ofEpochMilli(last().millis()).truncatedTo(ChronoUnit.SECONDS);

@@ -8,11 +8,12 @@ import org.ferrohsm.core.backup.Manifest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A local copy of a chain's full backup and first increments, which are authentic and follow each other. {@link OpenChain} reads it.
+ * A local copy of a backup chain's full backup and of its first increments, which have been authenticated and follow
+ * each other without a gap. {@link OpenChain} reads it.
  *
- * @param name {@code LOG/CHAIN}
- * @param checkpoint the newest one in the increments
- * @param damage what is wrong with the next increment, null if the copy does not end for that reason
+ * @param name the chain's folder in the backup place, {@code LOG/CHAIN}
+ * @param checkpoint the newest checkpoint in the increments; null if they have none
+ * @param damage what is wrong with the next increment; null unless the copy ends early because of damage
  */
 public record ChainCopy(
         String name,

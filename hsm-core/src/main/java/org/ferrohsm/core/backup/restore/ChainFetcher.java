@@ -31,7 +31,10 @@ import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.store.api.AuditRow;
 import org.jspecify.annotations.Nullable;
 
-/** Copies one chain to a folder, where its files cannot change any more, and checks that each follows the one before. */
+/**
+ * Downloads one backup chain to a local folder, and checks that each file follows the one before. The local copy
+ * ensures that the files cannot change between the check and the restore.
+ */
 final class ChainFetcher {
     private final ListedChain chain;
     private final Path folder;
@@ -48,14 +51,18 @@ final class ChainFetcher {
         this.total = chain.sizes().values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** Deletes what it has fetched, unless {@code needed} is in that folder. It cannot be used afterwards. */
+    /**
+     * Deletes the downloaded files, unless their folder is {@code needed}. After a deletion, do not use this fetcher.
+     */
     void discardUnless(Path needed) {
         if (!folder.equals(needed)) {
             ScratchFolder.delete(folder);
         }
     }
 
-    /** Fetches the full backup, once, and checks it as far as that needs no key. */
+    /**
+     * Returns the manifest of the full backup. The first call downloads the file, and runs the checks that need no key.
+     */
     Manifest manifest() throws IOException, DamagedChainException {
         if (manifest == null) {
             byte[] digest = download(source().file());
@@ -95,9 +102,10 @@ final class ChainFetcher {
     }
 
     /**
-     * Fetches the chain up to the last file that {@code until} admits, or up to its first damaged increment. To be called once.
+     * Downloads the chain up to the last file that {@code until} admits, and stops before the first damaged increment.
+     * Call it only once.
      *
-     * @return empty if all its files are too late
+     * @return the copy; empty if {@code until} admits none of the files
      */
     Optional<ChainCopy> fetch(Until until, SealKeySource seals) throws IOException, DamagedChainException {
         Manifest full = manifest();
@@ -108,7 +116,7 @@ final class ChainFetcher {
         }
     }
 
-    /** Fetches and opens the full backup alone. */
+    /** Downloads and opens only the full backup. */
     BackupFile backup(SealKeySource seals) throws IOException, DamagedChainException {
         manifest();
         return openBackup(seals);
@@ -126,7 +134,10 @@ final class ChainFetcher {
         }
     }
 
-    /** The last record that the chain claims to have, as far as its last files tell; -1 if they do not. */
+    /**
+     * Returns the number of the chain's last audit record, according to the unauthenticated header of one of its last
+     * two increments, or else to its manifest. Returns -1 if none of those can be read.
+     */
     long lastClaimed() throws IOException {
         for (long number = chain.lastNumber(); number >= chain.lastNumber() - 1; number--) {
             Optional<Increment.Header> header = chain.header(number);
@@ -141,7 +152,11 @@ final class ChainFetcher {
         }
     }
 
-    /** Hands over the authentic records from {@code first} on, and some before it. Each increment opens without the one before. */
+    /**
+     * Passes the chain's authenticated audit records from number {@code first} on to {@code records}, and possibly some
+     * earlier ones. An increment that does not open is reported to {@code unread} and skipped, since each one can be
+     * decrypted on its own.
+     */
     void records(long first, SealKeySource seals, Consumer<AuditRow> records, Consumer<String> unread)
             throws IOException, DamagedChainException {
         Manifest full = manifest();
@@ -179,7 +194,10 @@ final class ChainFetcher {
         return last == null ? new LastRecord(-1, full.madeAt()) : LastRecord.of(last, full.madeAt());
     }
 
-    /** A file that is dated too late does not end the search, because the clock may have been ahead for a while. */
+    /**
+     * Downloads and checks the increments, and returns the longest copy that {@code until} admits. The search continues
+     * past a file that is dated after the limit, because the clock may have been ahead for a while.
+     */
     private Optional<ChainCopy> extend(ChainCopy full, Until until, RootKey root) throws IOException {
         ChainCopy copy = full;
         Optional<ChainCopy> admitted = Optional.of(full).filter(first -> until.admits(first.last()));
@@ -246,7 +264,10 @@ final class ChainFetcher {
         throw new DamagedChainException("the increment " + chain.describe(number) + " " + wrong, null);
     }
 
-    /** A place that cannot be reached says nothing about its files. */
+    /**
+     * Converts a missing file into damage of the chain, and rethrows any other failure. An unreachable backup place
+     * says nothing about the state of its files.
+     */
     private static DamagedChainException missing(PlaceException failure, String message) throws PlaceException {
         if (failure.kind() != PlaceException.Kind.NO_SUCH_FILE) {
             throw failure;
@@ -273,7 +294,7 @@ final class ChainFetcher {
         progress.at(Math.min(done, total), total);
     }
 
-    /** The copy of the full backup. Messages name the file in the place instead. */
+    /** Returns the local copy of the full backup, which messages call by the name of the file in the backup place. */
     private BackupSource source() {
         return new BackupSource(ChainCopy.file(folder, 0), chain.describe(0), false);
     }

@@ -15,13 +15,16 @@ import org.ferrohsm.core.backup.Lineage;
 import org.ferrohsm.core.backup.place.Place;
 
 /**
- * Lists all files of a place so that each chain follows those that it continues. Only chains that no lineage orders go by the times in
- * their names. It needs no key, and so believes what the lineages claim: whoever could forge them could also rename the chains.
+ * Lists the full backups and increments in a backup place, so that each backup chain comes after the chains that it
+ * continues. Chains that no lineage file orders are sorted by the times in their names.
+ *
+ * <p>It uses no key, and so does not authenticate the lineage files. Whoever could forge them could also rename the
+ * chains.
  */
 public final class ChainOrder {
     private final Place place;
 
-    /** The files of the chains that have not been listed yet, by the chains' names. */
+    /** The files of the chains that have not been added to the result yet, by the chain's name. */
     private final Map<String, List<ChainFile>> waiting = new LinkedHashMap<>();
 
     private final List<ChainFile> ordered = new ArrayList<>();
@@ -56,7 +59,10 @@ public final class ChainOrder {
         ordered.addAll(files);
     }
 
-    /** The waiting chains that a lineage names, and those of the log that its restore has replaced. */
+    /**
+     * Returns the waiting chains that must precede the chain with this lineage: those that the lineage names, and all
+     * chains of the audit log from which its store was restored.
+     */
     private List<String> predecessors(Lineage lineage) {
         List<String> named = lineage.earlier().stream().map(ChainEnd::chain).toList();
         return waiting.keySet().stream()

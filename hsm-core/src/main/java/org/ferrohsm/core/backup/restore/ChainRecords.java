@@ -36,7 +36,10 @@ import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.store.api.AuditRow;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the records in the files of one chain, and remembers them, so that a chain that grows costs only its new files. */
+/**
+ * Reads the audit records in the files of one backup chain. It caches them, so that only the new files are read when
+ * the chain has grown.
+ */
 final class ChainRecords {
     private static final int PAGE = 4096;
 
@@ -52,21 +55,24 @@ final class ChainRecords {
         this.scratch = scratch;
     }
 
-    /** The file {@link Lineage#FILE} of a chain; empty for one of release 1.1.0. */
+    /**
+     * Reads a chain's file {@link Lineage#FILE}. Returns empty if the file is unreadable or missing, as it is in chains
+     * of release 1.1.0.
+     */
     static Optional<byte[]> lineageFile(Place place, String chain) throws IOException {
         String name = chain + "/" + Lineage.FILE;
         try (InputStream in = place.read(name)) {
             return Optional.of(in.readNBytes(Lineage.MAX_BYTES));
         } catch (IOException e) {
             if (!ListedChain.isMissing(e)) {
-                // This fails unless the rest of the place can be read.
+                // This throws if the whole backup place is failing, and returns if only this file is unreadable.
                 UnreadableFile.describe(place, name, e);
             }
             return Optional.empty();
         }
     }
 
-    /** A chain's lineage, if it has an authentic one. */
+    /** Returns a chain's lineage, if the file is authentic and names this chain. */
     static Optional<Lineage> lineage(Place place, String chain, RootKeys keys) throws IOException {
         return lineageFile(place, chain)
                 .flatMap(file -> Lineage.open(file, keys.first()))
@@ -78,11 +84,12 @@ final class ChainRecords {
     }
 
     /**
-     * Reads from the chain's last authentic file backwards, until {@code isEnough} or a file that does not open.
+     * Reads the chain backwards from its last authentic file. It stops at a file that satisfies {@code isEnough}, at a
+     * gap or a file that does not open, or once it has {@link Stretch#MOST} records.
      *
-     * @param isShared whether these records, and so all before them, are of no interest
-     * @param problems gets the reason for each file that is missing or does not open
-     * @return the files that follow each other, by their numbers
+     * @param isShared says whether these records, and so all earlier ones, are in both histories and need not be kept
+     * @param problems receives the reason for each file that is missing or does not open
+     * @return the records of consecutive files, by file number
      */
     NavigableMap<Long, Stretch> readBack(
             ListedChain chain, Predicate<Stretch> isShared, Predicate<Stretch> isEnough, List<String> problems)
@@ -152,7 +159,10 @@ final class ChainRecords {
         }
     }
 
-    /** The end of a log: at most {@link Stretch#MOST} records, and few that are shared. */
+    /**
+     * Reads an audit log, and returns its last consecutive records: at most {@link Stretch#MOST}, and at most one page
+     * of those that {@code isShared} accepts. {@code visitor} sees every row.
+     */
     static Stretch lastOf(AuditSource log, Predicate<Stretch> isShared, Consumer<AuditRow> visitor) {
         Deque<Stretch> pages = new ArrayDeque<>(List.of(Stretch.empty(LogPoint.START, "", 0)));
         List<AuditRow> rows = new ArrayList<>();
@@ -178,7 +188,10 @@ final class ChainRecords {
         private static final long serialVersionUID = 1L;
     }
 
-    /** A seal is asked only for an entry that a lineage vouches for, because whoever writes to the place chooses the others. */
+    /**
+     * Returns the root key of a backup chain. A seal is asked to open an unfamiliar root key only if an authentic
+     * lineage file has its hash, because anybody who can write to the backup place could have chosen any other.
+     */
     private RootKey rootOf(ListedChain chain) throws IOException, SealedChain {
         RootKeys own = keys.get();
         Optional<byte[]> vouched = lineage(chain.place(), chain.name(), own).map(Lineage::root);
@@ -197,7 +210,10 @@ final class ChainRecords {
         }
     }
 
-    /** Empty if the full backup is damaged or unreadable. Its increments may still open. */
+    /**
+     * Reads the sealed root key from the chain's full backup. Returns empty if that file is damaged or unreadable, in
+     * which case the increments may still open with the store's own key.
+     */
     private static Optional<RootEntry> rootEntry(ListedChain chain) {
         try (InputStream in = chain.place().read(chain.first().name())) {
             return Optional.of(BackupFile.rootEntry(in, chain.describe(0)));

@@ -27,20 +27,20 @@ import org.ferrohsm.store.Stores;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.TokenStore;
 
-/** Reads the rows that a store had at a record from a place, into memory. */
+/** Restores past states of a store from a backup place into memory, so that their rows can be compared. */
 public record ChainStates(Place place, SealKeySource seals, Path scratch) {
     /**
-     * The rows as they were at {@code point}, and what the log then said of each token and of other histories.
+     * The store's rows at {@code point}, with what the audit log then said about each token and about other histories.
      *
-     * @param first the number of the log's first record that had not been pruned
+     * @param first the number of the first audit record that had not been pruned
      */
     public record State(
             TokenStore rows, LogPoint point, Map<UUID, TokenSummary> logged, long first, List<RecordedFork> forks) {}
 
     /**
-     * The rows in one file of a chain.
+     * Returns the store's state at the end of one file of a backup chain.
      *
-     * @throws HsmException DATA_INVALID if the chain does not lead to that state
+     * @throws HsmException DATA_INVALID if the chain cannot be restored to that state
      */
     public State at(ChainEnd end) {
         List<String> problems = new ArrayList<>();
@@ -50,7 +50,10 @@ public record ChainStates(Place place, SealKeySource seals, Path scratch) {
                                 + problems.stream().map(why -> ": " + why).collect(Collectors.joining())));
     }
 
-    /** A state of a log with at most {@code records} that {@code suits}, from the newest chain that has one. */
+    /**
+     * Returns a state of the store in which the audit log has at most {@code records} records, and which {@code suits}
+     * accepts. It tries the last such state of each backup chain, from the newest chain to the oldest.
+     */
     public Optional<State> before(UUID log, long records, Predicate<LogPoint> suits) {
         return latest(log.toString(), records, suits, new ArrayList<>());
     }
@@ -82,7 +85,7 @@ public record ChainStates(Place place, SealKeySource seals, Path scratch) {
             copy.map(ChainCopy::damage).ifPresent(problems::add);
             return copy.map(this::read);
         } catch (DamagedChainException | HsmException e) {
-            // A full disk here says nothing about the chain.
+            // A local failure, such as a full disk, is no evidence that the chain is damaged.
             if (e instanceof HsmException local && local.fault() != Fault.DATA_INVALID) {
                 throw local;
             }

@@ -5,7 +5,10 @@ package org.ferrohsm.core.backup.restore;
 import org.ferrohsm.core.fault.Fault;
 import org.jspecify.annotations.Nullable;
 
-/** A file of a chain is missing or unreadable, or is not the one that was written. The message names the file and the cause. */
+/**
+ * Signals that a file of a backup chain is missing, unreadable, or not the file that was written. The message names the
+ * file and the cause.
+ */
 final class DamagedChainException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -20,7 +23,7 @@ final class DamagedChainException extends Exception {
         this.fault = fault;
     }
 
-    /** DEVICE_ERROR if the file may still be as it was written. */
+    /** Returns the fault to report: DATA_INVALID, or DEVICE_ERROR if the file may still be intact. */
     Fault fault() {
         return fault;
     }

@@ -36,20 +36,26 @@ import org.ferrohsm.core.seal.SealKeySource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the other histories in a place, for a running store and for a restore (ADR 109). Only what a root key has authenticated
- * counts, so a stranger's files stop nothing. It reads no file of a chain that the baseline has accounted for. For one thread.
+ * Finds the other histories in a backup place by comparing its backup chains with a {@link Baseline} (ADR 109). Running
+ * stores and restores both use it. Not thread-safe.
+ *
+ * <p>Only data that a root key authenticates counts, so files that an outsider puts into the place cannot stop a store.
+ * Chains that the baseline has accounted for are read again only as far as the {@link Depth} demands.
  */
 public final class HistoryReader {
-    /** How many of a log's newest chains a running store asks for a further file, besides those of other histories. */
+    /**
+     * How many of an audit log's newest backup chains a running store checks for new files. The chains of other
+     * histories are always checked.
+     */
     private static final int WATCHED = 6;
 
     /**
-     * What a place has.
+     * The result of comparing a backup place with the baseline.
      *
-     * @param own the chains that have turned out to be part of the baseline
-     * @param doubts why chains could not be compared, by their names
-     * @param damaged the chains of which a file was needed, and is missing or does not open
-     * @param listed all chains of related logs
+     * @param own the chains that turned out to belong to the baseline's history
+     * @param doubts the reason for each chain that could not be compared, by the chain's name
+     * @param damaged the chains in which a needed file is missing or does not open
+     * @param listed all chains of the baseline's audit log and of related logs
      */
     public record Found(
             List<Branch> branches,
@@ -67,13 +73,18 @@ public final class HistoryReader {
     private final Supplier<SealKeySource> seals;
     private final Supplier<Path> scratch;
 
-    /** The chains that have been found to have another history. */
+    /** The cached records of the chains that belong to another history, by the chain's name. */
     private final Map<String, ChainRecords> others = new HashMap<>();
 
     private final Map<UUID, Optional<RestoredFrom>> origins = new HashMap<>();
     private volatile boolean hasSeenOther;
 
-    /** {@code keys} are the baseline's, and stay the caller's. {@code unsealer} opens the chains that have another root key. */
+    /**
+     * Creates a reader for one backup place.
+     *
+     * @param keys supplies the baseline's root keys, which the reader does not close
+     * @param unsealer supplies the seals for chains that have another root key
+     */
     public HistoryReader(
             Place place, Supplier<RootKeys> keys, Supplier<SealKeySource> unsealer, Supplier<Path> scratch) {
         this.place = place;
@@ -86,18 +97,21 @@ public final class HistoryReader {
         return place;
     }
 
-    /** Whether it has met a record that the baseline lacks, even if it is still reading. Any thread may ask. */
+    /**
+     * Whether the reader has found an audit record that the baseline lacks, even if it is still reading. Any thread may
+     * call this.
+     */
     public boolean hasSeenOther() {
         return hasSeenOther;
     }
 
-    /** How much of what the baseline has accounted for is looked at again. */
+    /** How much is read again of the chains that the baseline has accounted for. Unknown chains are always read. */
     public enum Depth {
-        /** Only further files of the newest chains. */
+        /** Reads a known chain only if it has a new file, and is among the newest or belongs to another history. */
         NEW,
-        /** Also the newest histories that have been settled, which may explain a checkpoint. */
+        /** Also reads the newest chains of settled histories again, because their records may explain a checkpoint. */
         SETTLED,
-        /** Further files of all chains. */
+        /** Like {@link #SETTLED}, but checks every chain for new files. */
         ALL
     }
 
@@ -134,7 +148,7 @@ public final class HistoryReader {
         }
         others.keySet().retainAll(found.listed);
         if (depth == Depth.NEW && !found.branches.isEmpty()) {
-            // They may be the beginnings of one that has been settled.
+            // The branches that were found may be prefixes of a settled history, so read the settled ones too.
             return read(baseline, Depth.SETTLED);
         }
         return new Found(joinAcrossGaps(found.branches), found.own, found.doubts, found.damaged, found.listed);
@@ -149,7 +163,10 @@ public final class HistoryReader {
         return ChainFile.parse(chain + "/0000000000.backup");
     }
 
-    /** The lineage of the baseline's newest chain vouches for the earlier ones, even if old records are damaged. */
+    /**
+     * Returns the chains that the baseline has accounted for, and those that the lineage file of its newest chain
+     * names. The lineage file vouches for the earlier chains even if old audit records are damaged.
+     */
     private Map<String, ChainEnd> withAncestors(Baseline baseline, List<String> chains) throws IOException {
         ChainEnd newest = baseline.known().values().stream()
                 .filter(end -> end.isOwn() && chains.contains(end.chain()))
@@ -163,7 +180,10 @@ public final class HistoryReader {
                                 .flatMap(lineage -> lineage.earlier().stream())));
     }
 
-    /** The newest chain may be unfinished, so the one before it is asked too. */
+    /**
+     * Reads from the lineage files which audit log each other log was restored from. It tries the two newest chains of
+     * each log, because the newest may be unfinished.
+     */
     private void readOrigins(Map<UUID, List<String>> logs, UUID own) throws IOException {
         for (Map.Entry<UUID, List<String>> log : logs.entrySet()) {
             List<String> chains = log.getValue();
@@ -195,12 +215,13 @@ public final class HistoryReader {
         if (relation == Baseline.Relation.REPLACED
                 && baseline.hasPassedOver(
                         relation, log, chain.claimedRecords(), chain.lastTime().toEpochMilli())) {
-            // It is not opened, because its root key may be long gone.
+            // The chain predates the restore. It is not opened, because its root key may no longer be available.
             found.own.add(new ChainEnd(chain.name(), chain.lastNumber(), LogPoint.START, ChainEnd.Kind.OWN));
             return;
         }
         Optional<Lineage> lineage = ChainRecords.lineage(place, chain.name(), keys.get());
-        // A history that is known to be another stays so, also after this log has been pruned beyond its end.
+        // A chain that is known to belong to another history keeps that status, even after this audit log has been
+        // pruned beyond the chain's end.
         Predicate<ChainEnd> passesOther =
                 end -> Optional.ofNullable(baseline.known().get(end.chain()))
                         .filter(other -> !other.isOwn() && other.number() <= end.number())
@@ -238,7 +259,8 @@ public final class HistoryReader {
             found.damaged.add(chain.name());
         }
         if (lacksSettledEnd) {
-            // All that is left of it has been decided on, although no record shows that any more.
+            // The chain's last settled file is gone or does not open. The remaining files precede it and so are settled
+            // too, although no record shows that any more.
             return;
         }
         Stretch last = files.isEmpty() ? null : files.lastEntry().getValue();
@@ -287,7 +309,7 @@ public final class HistoryReader {
         return !start.mayDiffer();
     }
 
-    /** The last state among these records that the baseline has had. */
+    /** Finds the fork by binary search: the last log state among these records that the baseline shares. */
     private static Optional<LogPoint> fork(Function<LogPoint, LogHistory.Presence> presence, Stretch records) {
         long low = records.start().count();
         for (long high = records.end().count(); high - low > 1; ) {
@@ -301,7 +323,10 @@ public final class HistoryReader {
         return Optional.of(records.at(low)).filter(point -> presence.apply(point) == LogHistory.Presence.YES);
     }
 
-    /** After a pruning, no record links a chain to the one before it, but its lineage does. */
+    /**
+     * Joins the branches that belong to one history, by their lineage files. After the audit log has been pruned, no
+     * record links a backup chain to its predecessor, but its lineage file still does.
+     */
     private List<Branch> joinAcrossGaps(List<Branch> branches) throws IOException {
         List<Branch> tips = new ArrayList<>(Branch.tips(branches.stream()));
         for (int i = 0; i < tips.size(); i++) {
@@ -321,7 +346,10 @@ public final class HistoryReader {
         return tips;
     }
 
-    /** The rows of a chain, in a store in memory. Unlike the rest of this class, any thread may use them. */
+    /**
+     * Returns a reader that restores the rows of this place's chains into memory. Unlike this class, it may be used
+     * from any thread.
+     */
     public ChainStates states() {
         return new ChainStates(place, seals.get(), scratch.get());
     }

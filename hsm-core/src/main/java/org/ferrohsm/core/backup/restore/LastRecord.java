@@ -6,9 +6,12 @@ import java.time.Instant;
 import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.store.api.AuditRow;
 
-/** The record with which the log ended when a file of a chain was written. */
+/** The number and time of the audit log's last record at the moment when a file of a backup chain was written. */
 public record LastRecord(long number, Instant time) {
-    /** A damaged record must not keep keys from being restored, so it gets the time of its file. */
+    /**
+     * Takes the number and time from a record. A damaged record gets the time of its file, {@code written}, because it
+     * must not prevent restoring the keys.
+     */
     static LastRecord of(AuditRow row, Instant written) {
         return new LastRecord(
                 row.seq(),

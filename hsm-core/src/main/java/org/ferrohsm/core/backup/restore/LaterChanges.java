@@ -31,9 +31,15 @@ import org.ferrohsm.core.text.Printable;
 import org.ferrohsm.core.text.ShellCommand;
 import org.ferrohsm.store.api.AuditRow;
 
-/** The changes that a place has after the end of a restored log, and that the restore has therefore undone. */
+/**
+ * The changes that a backup place has after the last restored audit record. The restored store lacks them, so they are
+ * listed for the operator.
+ */
 public final class LaterChanges {
-    /** New objects have a limit of their own, so that a thousand new keys do not hide one suspension. */
+    /**
+     * The most additions, such as new keys, that are listed individually. They have their own limit, so that a thousand
+     * new keys do not hide one suspension.
+     */
     private static final int MOST_ADDITIONS = 20;
 
     private static final int MOST_OTHERS = 200;
@@ -45,9 +51,9 @@ public final class LaterChanges {
             Set.of(AuditAction.KEY_GENERATE, AuditAction.OBJECT_CREATE, AuditAction.OBJECT_COPY);
 
     /**
-     * One change. Its sentence begins with its actor, if it has one.
+     * One change, with a sentence that describes it. The sentence begins with the actor, if there is one.
      *
-     * @param token empty if it concerns the whole store
+     * @param token the token that was changed; empty if the change concerns the whole store
      */
     public record Change(
             long number, Instant time, Optional<UUID> token, boolean isAddition, String actor, String sentence) {}
@@ -59,13 +65,16 @@ public final class LaterChanges {
     private final List<Change> additions = new ArrayList<>();
     private final List<Change> others = new ArrayList<>();
 
-    /** The start of each change's hash. Chains overlap, and two histories have different records with one number. */
+    /**
+     * The first 8 bytes of each change's leaf hash, for removing duplicates where backup chains overlap. Record numbers
+     * would not do, because two histories have different records with the same number.
+     */
     private final Set<Long> changes = new HashSet<>();
 
-    /** How many changes of each token, and of the whole store, were too many to be named. */
+    /** How many changes exceeded the limits of the list, by token. The empty key stands for the whole store. */
     private final Map<Optional<UUID>, Long> unnamed = new HashMap<>();
 
-    /** The records that were read, counted from {@code first}. */
+    /** Which audit records have been read. Bit 0 stands for the record {@code first}. */
     private final BitSet read = new BitSet();
 
     private long last = -1;
@@ -79,7 +88,7 @@ public final class LaterChanges {
         this.until = until;
     }
 
-    /** Reads a chain, if it claims to have later records. */
+    /** Collects the changes in a backup chain, if its headers say that it has records after the restored ones. */
     void add(ChainFetcher chain, SealKeySource seals) throws IOException {
         try {
             long claimed = chain.lastClaimed();
@@ -137,13 +146,13 @@ public final class LaterChanges {
         }
     }
 
-    /** The first changes of one token and of the whole store. */
+    /** Returns the listed changes that concern this token or the whole store, in the order of the audit log. */
     public List<Change> of(UUID token) {
         return named().filter(change -> change.token.map(token::equals).orElse(true))
                 .toList();
     }
 
-    /** How many changes {@link #of} leaves out. */
+    /** Returns how many changes {@link #of} omits because the list was full. */
     public long unnamed(UUID token) {
         return unnamed.getOrDefault(Optional.of(token), 0L) + unnamed.getOrDefault(Optional.empty(), 0L);
     }
@@ -152,7 +161,10 @@ public final class LaterChanges {
         return Stream.concat(additions.stream(), others.stream()).sorted(Comparator.comparingLong(Change::number));
     }
 
-    /** A warning if a change is dated clearly after the next one, so that its time cannot be trusted. */
+    /**
+     * Returns a warning if a change is dated more than a minute after the next one. The clock has then jumped, so the
+     * change may really have happened before the time limit of the restore.
+     */
     private Optional<String> clockJump() {
         List<Change> all = named().toList();
         return IntStream.range(1, all.size())
@@ -163,22 +175,22 @@ public final class LaterChanges {
                 .findFirst();
     }
 
-    /** The last record of the log that the place claims to have; -1 if it has none. */
+    /** Returns the number of the last audit record that the backup place claims to have; -1 if it has none. */
     public long last() {
         return last;
     }
 
-    /** How many changes there are, including those without a sentence. */
+    /** Returns the number of changes, including those that are not listed individually. */
     public long count() {
         return changes.size();
     }
 
-    /** Whether all later records were read, and none is a change. */
+    /** Whether all later audit records were read, and none of them is a change. */
     public boolean isEmpty() {
         return changes.isEmpty() && isComplete();
     }
 
-    /** Whether all later records that the place claims to have were read. */
+    /** Whether all later audit records that the backup place claims to have were read. */
     public boolean isComplete() {
         return unread.isEmpty() && !hasGap();
     }
@@ -187,13 +199,13 @@ public final class LaterChanges {
         return first + read.nextClearBit(0) <= last;
     }
 
-    /** The first changes, in the log's order. */
+    /** Returns a sentence for each listed change, in the order of the audit log. */
     public List<String> sentences() {
         return named().map(change -> "record " + change.number + " of " + change.time + ": " + change.sentence)
                 .toList();
     }
 
-    /** All that the operator must be told. */
+    /** Returns the report for the operator: the changes, any warnings, and how to recover later keys. */
     public List<String> lines() {
         if (isEmpty()) {
             return List.of();
@@ -225,7 +237,7 @@ public final class LaterChanges {
         return lines;
     }
 
-    /** The advice for keys that a place has and a restore lacks. */
+    /** Returns the advice on recovering the keys that a backup place has and the restored store lacks. */
     static String recovery(String place) {
         return ShellCommand.of("ferrohsm key recover --all").option("--from", place)
                 + " brings back the later keys from all files that open";

@@ -19,17 +19,20 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 
 /**
- * The files that a place lists under one chain's name. Nothing about them is authentic.
+ * A backup chain as a backup place lists it. Its names, sizes and headers are not authenticated.
  *
  * @param first the name of its full backup, which may be missing
- * @param sizes the length of each file, by its number
- * @param unreadable why files could not be read so far, by their numbers
+ * @param sizes the length of each file, by file number
+ * @param unreadable the reason for each failed read so far, by file number
  */
 record ListedChain(
         Place place, ChainFile first, NavigableMap<Long, Long> sizes, NavigableMap<Long, String> unreadable) {
     private static final int ENOUGH_FOR_HEADER = 1024;
 
-    /** The chains whose {@code LOG/CHAIN} begins with {@code prefix}, by log, and the oldest name first. */
+    /**
+     * Lists the chains whose {@code LOG/CHAIN} begins with {@code prefix}, by audit log and then by the time in the
+     * name.
+     */
     static List<ListedChain> all(Place place, String prefix) throws PlaceException {
         List<ListedChain> chains = new ArrayList<>();
         for (Place.Item item : place.list(prefix)) {
@@ -43,7 +46,7 @@ record ListedChain(
         return chains;
     }
 
-    /** As {@code --log} takes it. */
+    /** Returns {@code LOG/CHAIN}, the form in which the option {@code --log} accepts a chain. */
     String name() {
         return first.log() + "/" + first.chain();
     }
@@ -52,7 +55,7 @@ record ListedChain(
         return sizes.lastKey();
     }
 
-    /** The time in its name. */
+    /** Returns the time in the chain's name, or the epoch if that is not a valid time. */
     Instant began() {
         try {
             return Instant.parse(first.chain().replaceFirst("(....)(..)(..)T(..)(..)(..)Z.*", "$1-$2-$3T$4:$5:$6Z"));
@@ -61,7 +64,10 @@ record ListedChain(
         }
     }
 
-    /** Whether all of it is dated after this time. If the clock was ahead when it began, its name is, but not each increment. */
+    /**
+     * Whether the chain's name and all its increments are dated after this time. The name alone is not enough: if the
+     * clock was ahead when the chain began, later increments can have earlier times.
+     */
     boolean isAfter(Instant time) throws IOException {
         boolean isAfter = began().isAfter(time);
         for (long number : sizes.keySet()) {
@@ -73,7 +79,7 @@ record ListedChain(
         return isAfter;
     }
 
-    /** For people who choose between chains. */
+    /** Returns a phrase with the time of the last file, for messages that ask the user to choose a chain. */
     String lastWritten() throws IOException {
         return "last written at " + lastTime();
     }
@@ -84,16 +90,19 @@ record ListedChain(
                 .orElseGet(this::began);
     }
 
-    /** How many records its last increment claims that the log has; 0 if it has none that can be read. */
+    /** Returns the length of the audit log according to the last increment's header; 0 if there is no such header. */
     long claimedRecords() throws IOException {
         return header(lastNumber()).map(Increment.Header::endRecord).orElse(0L);
     }
 
-    /** The number of the last increment that does not begin after this record; 0 if there is none. */
+    /**
+     * Finds the last increment whose first audit record is not after {@code record}. Returns its number, or 0 if there
+     * is none.
+     */
     long lastBeginningBy(long record) throws IOException {
         long low = 0;
         long high = lastNumber();
-        // The last one usually is it.
+        // This binary search tries the last increment first, because that is usually the answer.
         for (long middle = high; low < high; middle = (low + high + 1) / 2) {
             if (header(middle).filter(found -> found.firstRecord() <= record).isPresent()) {
                 low = middle;
@@ -104,12 +113,15 @@ record ListedChain(
         return low;
     }
 
-    /** How messages name one of its files. */
+    /** Returns the full name of one of the chain's files, for messages. */
     String describe(long number) {
         return place.name() + "/" + first.at(number).name();
     }
 
-    /** An increment's bytes; DATA_INVALID if they are too many, and DEVICE_ERROR if only this file cannot be read. */
+    /**
+     * Downloads an increment. Fails with DATA_INVALID if it is too large, and with DEVICE_ERROR if this file is
+     * unreadable while the backup place works.
+     */
     byte[] increment(long number) throws IOException {
         try (InputStream in = place.read(first.at(number).name())) {
             return Increment.bytes(in, describe(number));
@@ -125,14 +137,19 @@ record ListedChain(
         return failure instanceof PlaceException known && known.kind() == PlaceException.Kind.NO_SUCH_FILE;
     }
 
-    /** Remembers and returns why a file was not read. It fails if the whole place has failed. */
+    /**
+     * Remembers why a file could not be read, and returns that sentence. Throws if the whole backup place is failing.
+     */
     String noteUnreadable(long number, IOException failure) throws PlaceException {
         String why = UnreadableFile.describe(place, first.at(number).name(), failure);
         unreadable.put(number, why);
         return why;
     }
 
-    /** Empty if the file is missing or unreadable, or is not the increment that its name says. */
+    /**
+     * Reads an increment's header without authenticating it. Returns empty if the file is missing or unreadable, or if
+     * the header does not match the file's name.
+     */
     Optional<Increment.Header> header(long number) throws IOException {
         if (number < 1 || !sizes.containsKey(number) || unreadable.containsKey(number)) {
             return Optional.empty();

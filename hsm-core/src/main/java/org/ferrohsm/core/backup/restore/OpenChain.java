@@ -22,7 +22,10 @@ import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.StoreWriter;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a {@link ChainCopy} like one backup: first its rows, then its log. Only one increment is in memory at a time. */
+/**
+ * Reads a {@link ChainCopy} as if it were a single backup: first its rows, then its audit log. Only one increment is in
+ * memory at a time.
+ */
 public final class OpenChain implements AutoCloseable {
     private final ChainCopy copy;
     private final BackupFile backup;
@@ -34,12 +37,12 @@ public final class OpenChain implements AutoCloseable {
         this.keys = backup.keys();
     }
 
-    /** The root keys of the store that was backed up, which the caller has to close. */
+    /** Returns the root keys of the store that was backed up. The caller has to close them. */
     public RootKeys keys() {
         return backup.keys();
     }
 
-    /** Writes the rows to an empty store, and returns the log. */
+    /** Writes the full backup's rows to an empty store, applies the increments, and returns the audit log. */
     public AuditSource restore(StoreWriter tx) {
         backup.rows(RowSink.into(tx));
         for (long number = 1; number <= copy.increments(); number++) {
@@ -48,7 +51,7 @@ public final class OpenChain implements AutoCloseable {
         return new Log(backup.log());
     }
 
-    /** The log alone, instead of {@link #restore}. */
+    /** Skips the rows and returns the audit log. Call either this or {@link #restore}, but not both. */
     AuditSource log() {
         backup.rows(RowSink.NONE);
         return new Log(backup.log());
@@ -74,7 +77,10 @@ public final class OpenChain implements AutoCloseable {
         }
     }
 
-    /** An object keeps its position, and a store only lets its version grow by one at a time. */
+    /**
+     * Inserts or updates an object. An update keeps the object's position in its token. It is repeated for each skipped
+     * version, because a store lets a version grow by only one at a time.
+     */
     private static void put(StoreWriter tx, ObjectRow row) {
         OptionalLong stored = tx.objectVersion(row.token(), row.id());
         if (stored.isEmpty()) {
@@ -89,7 +95,10 @@ public final class OpenChain implements AutoCloseable {
         }
     }
 
-    /** A lower version means that the object was destroyed, and has been recovered. */
+    /**
+     * Replaces an object whose version has not grown. An equal version is rewritten. A lower version means that the
+     * object was destroyed and then recovered, so it is deleted and inserted again.
+     */
     private static void replace(StoreWriter tx, ObjectRow row, long stored) {
         if (stored == row.version()) {
             tx.rewriteObject(row);

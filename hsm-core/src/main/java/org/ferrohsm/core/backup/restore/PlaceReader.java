@@ -31,18 +31,21 @@ import org.ferrohsm.core.seal.SealKeySource;
 import org.ferrohsm.store.api.AuditRow;
 
 /**
- * Finds the chain of a place that goes furthest. That is not always the newest one, because increments go on in the old chain while a
- * full backup is written. Names and headers only say which chains are worth fetching; what has been authenticated decides.
+ * Chooses and downloads the backup chain to restore from a backup place.
+ *
+ * <p>It normally chooses the chain that reaches the highest audit record. That is not always the newest chain, because
+ * increments continue in the old chain while a full backup is written. Unauthenticated names and headers only select
+ * the chains that are worth downloading, and their authenticated content decides.
  */
 public final class PlaceReader {
     /**
-     * What is to be restored.
+     * The downloaded chain that is to be restored, with what the operator should know about it.
      *
-     * @param leftOut what is wrong with the files that {@link Selection#lastGood} has left out
-     * @param lastInPlace the last record that the place claims to have
-     * @param recordsInPlace how many records of the chosen log the place claims to have, in any of its histories
-     * @param warnings why the place may have more, or the copy more than was asked for
-     * @param later empty until {@link #withLater} has read them
+     * @param leftOut what is wrong with each file that was skipped because of {@link Selection#lastGood}
+     * @param lastInPlace the number of the last audit record that the place claims to have
+     * @param recordsInPlace how many records of the chosen audit log the place claims to have, in any of its histories
+     * @param warnings reasons why the place may have more than the copy, or the copy more than was requested
+     * @param later the changes after the end of the copy; empty until {@link #withLater} has read them
      */
     public record Chosen(
             ChainCopy copy,
@@ -58,10 +61,10 @@ public final class PlaceReader {
     private final Progress progress;
     private final Map<String, ChainFetcher> fetchers = new HashMap<>();
 
-    /** The chains whose changes the chosen one has taken or set aside. */
+    /** The chains of other histories that the chosen chain's store has merged or set aside. */
     private Set<String> settled = Set.of();
 
-    /** The copies are written to {@code scratch}, which the caller deletes. */
+    /** Creates a reader that downloads to the folder {@code scratch}, which the caller has to delete. */
     public PlaceReader(Place place, SealKeySource seals, Path scratch, Progress progress) {
         this.place = place;
         this.seals = seals;
@@ -70,10 +73,10 @@ public final class PlaceReader {
     }
 
     /**
-     * Fetches what is selected.
+     * Chooses the chain that matches the selection, and downloads and authenticates it.
      *
-     * @throws HsmException DATA_INVALID if a file is missing or damaged; ARGUMENTS_BAD if the selection is ambiguous or matches
-     *     nothing; GENERAL_ERROR if no seal opens it; DEVICE_ERROR if the place cannot be read
+     * @throws HsmException DATA_INVALID if a file is missing or damaged; ARGUMENTS_BAD if the selection is ambiguous or
+     *     matches nothing; GENERAL_ERROR if no seal opens the chain; DEVICE_ERROR if the place cannot be read
      */
     public Chosen fetch(Selection selection) {
         try {
@@ -97,7 +100,11 @@ public final class PlaceReader {
         }
     }
 
-    /** A settled history may be the longer one, and its damage must stop nothing. {@link #onlyHistory} checks that it is settled. */
+    /**
+     * Chooses a chain, and after a failure tries again without the chains that a lineage file claims to be merged or
+     * set aside. Such a chain may be the longest, and damage in it must not stop the restore. {@link #onlyHistory}
+     * verifies those claims afterwards.
+     */
     private Chosen chooseDespiteSettled(List<ListedChain> chains, Selection selection) throws IOException {
         try {
             return choose(chains, selection);
@@ -165,7 +172,11 @@ public final class PlaceReader {
         }
     }
 
-    /** Adds what any chain of the log has after the chosen copy. It never fails, because a restore must not depend on that. */
+    /**
+     * Returns {@code chosen} with the changes that any chain of its audit log has after the end of the copy, except for
+     * chains of settled histories. A failed read is reported in the result and not thrown, because the restore must not
+     * depend on this list.
+     */
     public Chosen withLater(Chosen chosen, Until until) {
         ChainCopy copy = chosen.copy();
         UUID log = copy.manifest().record().log();
@@ -176,7 +187,7 @@ public final class PlaceReader {
                     try {
                         later.add(fetcher(chain), seals);
                     } finally {
-                        // The store may need this space.
+                        // Delete the downloaded files now, because the restored store may need the disk space.
                         fetcher(chain).discardUnless(copy.folder());
                     }
                 }
@@ -188,7 +199,10 @@ public final class PlaceReader {
         return new Chosen(copy, chosen.leftOut(), last, chosen.recordsInPlace(), chosen.warnings(), Optional.of(later));
     }
 
-    /** What the place has from the record {@code first} on, of a log that was restored from elsewhere. */
+    /**
+     * Returns the changes that this place has from the audit record {@code first} on, for a log that was restored from
+     * another source.
+     */
     public LaterChanges later(UUID log, long first) throws IOException {
         LaterChanges later = new LaterChanges(place.name(), log, first, Until.END);
         for (ListedChain chain : ListedChain.all(place, "")) {
@@ -229,7 +243,10 @@ public final class PlaceReader {
         return chains;
     }
 
-    /** Leaves out the logs that a restore has replaced. {@link #onlyHistory} checks those claims once a seal has opened. */
+    /**
+     * Returns the chains of the one audit log that no restore has replaced, and fails if several logs remain. It trusts
+     * the lineage files for now, and {@link #onlyHistory} authenticates them once a seal has opened.
+     */
     private List<ListedChain> ofNewestLog(List<ListedChain> chains, Until until) throws IOException {
         Set<UUID> logs =
                 chains.stream().map(chain -> chain.first().log()).collect(Collectors.toCollection(HashSet::new));
@@ -260,7 +277,11 @@ public final class PlaceReader {
         return String.join(", ", words);
     }
 
-    /** By their records, since names only tell seconds, and a clock can be set back. Only a chain that tells none goes by its name. */
+    /**
+     * Sorts chains by the audit record at which their full backup ends. The times in their names are unreliable,
+     * because they have only seconds and a clock can be set back. Only a chain whose record is unknown is ordered by
+     * its name.
+     */
     private List<ListedChain> oldestFirst(List<ListedChain> byName) throws IOException {
         if (byName.size() == 1) {
             return byName;
@@ -318,7 +339,10 @@ public final class PlaceReader {
                 : Fault.DATA_INVALID.because("nothing can be restored: " + String.join("; ", leftOut));
     }
 
-    /** Names the last chain before a sealed one that may have other seals, even if {@code --log} has ruled it out. */
+    /**
+     * Adds advice to the error for a chain that no seal opens. The advice names the last earlier chain that may have
+     * other seals, even if {@code --log} has excluded it.
+     */
     private HsmException withEarlierSeals(HsmException sealed, ListedChain chain) throws IOException {
         Optional<ByteBuffer> root = claimedRoot(chain);
         String advice = "";
@@ -334,7 +358,7 @@ public final class PlaceReader {
         return advice.isEmpty() ? sealed : sealed.fault().because(sealed.getMessage() + advice, sealed);
     }
 
-    /** The digest of a chain's sealed root key; empty if it has no lineage. */
+    /** Returns the hash of a chain's sealed root key from its unauthenticated lineage file; empty if it has none. */
     private Optional<ByteBuffer> claimedRoot(ListedChain chain) throws IOException {
         return claimedLineage(chain).map(lineage -> ByteBuffer.wrap(lineage.root()));
     }
@@ -367,7 +391,10 @@ public final class PlaceReader {
                                 .isPresent());
     }
 
-    /** A chain that reaches {@code best} with its last but one file is fetched too: its last header may be the damaged one. */
+    /**
+     * Whether a chain may reach a later audit record than {@code best}, and so is worth downloading. That includes a
+     * chain whose second-to-last file reaches {@code best}, because its last header may be damaged.
+     */
     private boolean mayPass(ListedChain chain, ChainCopy best, Until until) throws IOException {
         long reached = best.last().number();
         if (reached >= until.record()) {
@@ -384,7 +411,10 @@ public final class PlaceReader {
                 || before.filter(header -> header.endRecord() > reached).isPresent();
     }
 
-    /** It comes after all records that the full backup has. */
+    /**
+     * Returns the BACKUP record in the chain's manifest; empty if the full backup is damaged. That record comes after
+     * all audit records in the full backup.
+     */
     private Optional<AuditRecord> recordOfBackup(ListedChain chain) throws IOException {
         try {
             return Optional.of(fetcher(chain).manifest().record());
@@ -393,7 +423,11 @@ public final class PlaceReader {
         }
     }
 
-    /** The longest history need not be the newest: a shorter one may have taken its changes, or set them aside. */
+    /**
+     * Checks that no other history competes with the longest chain, and returns the chain to restore. That is a shorter
+     * chain if its store has merged or set aside the longest one's changes. If the histories still compete, it fails
+     * and asks for {@code --log}.
+     */
     private Chosen onlyHistory(List<ListedChain> all, List<ListedChain> named, Chosen longest, Selection selection)
             throws IOException {
         UUID log = longest.copy.manifest().record().log();
@@ -422,7 +456,7 @@ public final class PlaceReader {
                 }
                 own = its.open().getOrDefault(longest.copy.name(), own);
             } catch (HsmException e) {
-                // It stays a choice, and whoever makes it is told why it fails.
+                // This chain is still offered as a choice. A user who chooses it then sees why it fails.
             }
         }
         throw Fault.ARGUMENTS_BAD.because("the place " + place.name()
@@ -444,7 +478,10 @@ public final class PlaceReader {
         });
     }
 
-    /** Adds what the place's other chains mean for the chosen one. */
+    /**
+     * Returns {@code chosen} with warnings about the other histories in the place, and with their records counted in
+     * {@code recordsInPlace}.
+     */
     private Chosen beside(List<ListedChain> all, Chosen chosen, Rivals rivals) throws IOException {
         UUID log = chosen.copy.manifest().record().log();
         long last = lastClaimed(

@@ -29,13 +29,13 @@ import org.ferrohsm.core.seal.RootKeys;
 import org.ferrohsm.core.seal.SealKeySource;
 
 /**
- * The histories in a place that may have keys which a chain lacks.
+ * The other histories in a backup place that may have keys which the backup chain to be restored lacks.
  *
- * @param open for each such chain, who wrote it and what it has changed
- * @param passedOver a sentence for each history that the chain's store has set aside, or that cannot be compared with it
- * @param replaced the logs that restores have replaced, as authentic lineages say
- * @param accounted the chains that provably have nothing which this one has not taken or set aside
- * @param settled those of them that have another history
+ * @param open the competing chains by name, each with a description such as who wrote it and what it changed
+ * @param passedOver warnings about histories that the chain's store has set aside, or that cannot be compared with it
+ * @param replaced the audit logs that restores have replaced, according to authentic lineage files
+ * @param accounted the chains whose changes the chain to be restored provably has, or has set aside
+ * @param settled the accounted chains that belong to another history
  */
 record Rivals(
         Map<String, String> open,
@@ -43,7 +43,7 @@ record Rivals(
         Set<UUID> replaced,
         Set<String> accounted,
         Set<String> settled) {
-    /** Reads the record at the end of a chain's full backup. */
+    /** Reads the BACKUP record in the manifest of a chain's full backup. */
     interface Manifests {
         Optional<AuditRecord> recordOf(String chain) throws IOException;
     }
@@ -96,16 +96,16 @@ record Rivals(
             for (Map.Entry<String, String> doubt : found.doubts().entrySet()) {
                 String name = doubt.getKey();
                 String why = doubt.getValue();
-                // The end of a full backup needs no key, and is all that a chain of release 1.1.0 under another root
-                // key shows.
+                // The manifest can be read without a key. It is the only evidence in a chain of release 1.1.0 that has
+                // another root key.
                 Optional<LogHistory.Presence> start = manifests
                         .recordOf(name)
                         .filter(record -> record.log().equals(baseline.log())
                                 && record.seq() < log.end().count())
                         .map(record ->
                                 baseline.has().apply(LogPoint.of(record.seq() + 1, TreeHash.leaf(record.encode()))));
-                // A known chain is only in doubt if it has further files. If they are whole, another store has written
-                // them.
+                // A known chain is in doubt only if it has new files. If those are intact, another copy of the store
+                // wrote them.
                 boolean isUnknown = !baseline.known().containsKey(name)
                         || (baseline.known().get(name).isOwn()
                                 && !found.damaged().contains(name));
@@ -125,7 +125,7 @@ record Rivals(
         }
     }
 
-    /** The ends of the histories that were not taken whole. */
+    /** Returns the last log states of the histories that were set aside in whole or in part. */
     private static List<LogPoint> setAside(List<LogFork> forks, Baseline baseline) {
         return Stream.concat(
                         forks.stream()
@@ -138,8 +138,9 @@ record Rivals(
     }
 
     /**
-     * Keeps a settled history as a choice if it has a token that the chain lacks, or if its files cannot show that it has none. A copy
-     * from before a token needs none of that token's votes to set its history aside.
+     * Adds a settled history to the competing ones if it has changed a token that the chain to be restored lacks, or if
+     * damaged files could hide such a change. A copy of the store from before that token existed can set the token's
+     * history aside without any of its approvers' votes.
      */
     private void addPossibleOwnersOfTokens(HistoryReader.Found found, Baseline baseline, Set<UUID> tokens) {
         found.branches().stream()
@@ -160,7 +161,10 @@ record Rivals(
                         "the other has decided on it, but a damaged or missing file may hide further tokens"));
     }
 
-    /** The warning for histories that were not taken whole. It may be a copy that has decided so, and so it names their chains. */
+    /**
+     * Returns the warning about histories that were set aside in whole or in part. It names their chains, because a
+     * mere copy of the store may have made that decision, and the operator may want one of them instead.
+     */
     private static String warning(List<LogPoint> ends, List<Branch> branches) {
         String chains = branches.stream()
                 .filter(branch -> ends.stream().anyMatch(branch::contains))
@@ -190,7 +194,10 @@ record Rivals(
                 forks.stream().map(LogFork::log).collect(Collectors.toSet()));
     }
 
-    /** What only comes after the restored records is no other history. {@link LaterChanges} names it. */
+    /**
+     * Whether a branch only continues the audit log after the restored records. That is not another history, and
+     * {@link LaterChanges} reports it.
+     */
     private static boolean continues(Branch branch, Stretch log) {
         return branch.relation() == Baseline.Relation.SAME
                 && branch.parts().get(0).start().count() >= log.end().count()
@@ -211,7 +218,10 @@ record Rivals(
                                 + (labels.size() > MOST_NAMED ? " and " + (labels.size() - MOST_NAMED) + " more" : ""));
     }
 
-    /** The logs that the lineages of other logs name as their origin. */
+    /**
+     * Returns the audit logs that restores have replaced, which are those that other logs' lineage files name as
+     * origin.
+     */
     static Set<UUID> replacedLogs(Place place, Function<byte[], Optional<Lineage>> reader) throws IOException {
         Map<UUID, UUID> origins = new HashMap<>();
         for (ListedChain chain : ListedChain.all(place, "")) {
@@ -226,7 +236,7 @@ record Rivals(
         return Set.copyOf(origins.values());
     }
 
-    /** Those that {@code --log} has not ruled out. */
+    /** Returns the competing chains that are among {@code chains}, which are those that {@code --log} allows. */
     List<String> among(Collection<ListedChain> chains) {
         return open.keySet().stream()
                 .filter(name -> chains.stream().anyMatch(chain -> chain.name().equals(name)))

@@ -13,7 +13,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.platform.PrivateFiles;
 
-/** A private folder that is deleted with all that it has. */
+/** A private temporary folder for downloaded backups. Closing it deletes the folder and its content. */
 public final class ScratchFolder implements AutoCloseable {
     private final Path path;
 
@@ -44,7 +44,7 @@ public final class ScratchFolder implements AutoCloseable {
         try (Stream<Path> files = Files.walk(path)) {
             files.sorted(Comparator.reverseOrder()).forEach(DurableFiles::discard);
         } catch (IOException | UncheckedIOException e) {
-            // What is left is sealed, and must not hide how the restore ended.
+            // Leftover files are encrypted, and a failure to delete them must not hide the result of the restore.
         }
     }
 }

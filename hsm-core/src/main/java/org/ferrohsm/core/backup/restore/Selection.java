@@ -3,10 +3,10 @@
 package org.ferrohsm.core.backup.restore;
 
 /**
- * What to restore of a place.
+ * The operator's choice of what to restore from a backup place.
  *
- * @param log the beginning of {@code LOG/CHAIN}; empty if the place has only one history
- * @param lastGood whether to end before a damaged or missing file, instead of failing
+ * @param log a prefix of {@code LOG/CHAIN} that limits the backup chains to choose from; empty to allow all
+ * @param lastGood whether to stop before a damaged or missing file, instead of failing
  */
 public record Selection(String log, Until until, boolean lastGood) {
     public static final Selection LATEST = new Selection("", Until.END, false);

@@ -22,11 +22,12 @@ import org.ferrohsm.store.api.AuditRow;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records that follow each other in a log: the leaf hashes of all, and the changes in full.
+ * A run of consecutive audit records, reduced to what comparing histories needs: the leaf hashes of all records, and
+ * the full records of changes.
  *
- * @param start the state before the first
- * @param tree that of the start, if a segment begins there
- * @param node which node wrote the last one
+ * @param start the log state before the first record
+ * @param tree the log's Merkle tree at {@code start}, if a segment of the log begins there; otherwise null
+ * @param node the node that wrote the last record
  */
 public record Stretch(
         LogPoint start, @Nullable Frontier tree, byte[] leaves, List<AuditRecord> changes, String node, long millis) {
@@ -37,7 +38,10 @@ public record Stretch(
         return new Stretch(point, null, new byte[0], List.of(), node, millis);
     }
 
-    /** Of rows that may be damaged, it has those after the last break in their chain. */
+    /**
+     * Builds a stretch from stored rows. If a row is damaged or the hash chain is broken, the stretch has only the
+     * records after the last such break.
+     */
     static Stretch of(List<AuditRow> rows) {
         ByteArrayOutputStream leaves = new ByteArrayOutputStream();
         List<AuditRecord> changes = new ArrayList<>();
@@ -68,14 +72,14 @@ public record Stretch(
         return new Stretch(start, tree, leaves.toByteArray(), changes, node, millis);
     }
 
-    /** Records that change nothing. */
+    /** Builds a stretch from the leaf hashes of records that contain no change. */
     public static Stretch ofUses(LogPoint start, List<byte[]> leaves, String node, long millis) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         leaves.forEach(all::writeBytes);
         return new Stretch(start, null, all.toByteArray(), List.of(), node, millis);
     }
 
-    /** Each must begin where the one before it ends. */
+    /** Concatenates stretches. Each must begin where the one before it ends. */
     static Stretch join(Deque<Stretch> parts) {
         ByteBuffer all = ByteBuffer.allocate(
                 parts.stream().mapToInt(part -> part.leaves.length).sum());
@@ -96,7 +100,7 @@ public record Stretch(
         return at(start.count() + leaves.length / TreeHash.LENGTH);
     }
 
-    /** The state after {@code count} records of the log, which must lie between the start and the end. */
+    /** Returns the log state after {@code count} records. The count must lie between this stretch's start and end. */
     LogPoint at(long count) {
         return count == start.count() ? start : LogPoint.of(count, leaf(count - 1));
     }
@@ -114,7 +118,7 @@ public record Stretch(
         return reaches(point.count()) && at(point.count()).equals(point);
     }
 
-    /** The part after {@code count} records of the log. */
+    /** Returns the part of this stretch that follows the first {@code count} records of the log. */
     Stretch after(long count) {
         return new Stretch(
                 at(count),
@@ -125,7 +129,12 @@ public record Stretch(
                 millis);
     }
 
-    /** The checkpoints that were made of these records. {@code shared} gives the tree of so many records of the baseline. */
+    /**
+     * Returns the checkpoints whose root hash matches these records.
+     *
+     * @param shared supplies the baseline's Merkle tree for a given number of records, in case this stretch has no tree
+     *     of its own
+     */
     public List<LogPoint> matching(Collection<LogPoint> checkpoints, LongFunction<Optional<Frontier>> shared) {
         List<LogPoint> within = checkpoints.stream()
                 .filter(each -> reaches(each.count()))

@@ -15,9 +15,16 @@ import org.ferrohsm.core.backup.ChainFile;
 import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.core.backup.place.PlaceException;
 
-/** Finds what an interrupted copy of a place leaves behind: partial files under other names, and chains' folders without a backup. */
+/**
+ * Detects an interrupted copy of a backup place by what it leaves behind: partial files under temporary names, and
+ * folders of backup chains that contain no backup.
+ */
 final class UnfinishedFiles {
-    /** Such as rsync's {@code .NAME.Xa3fQz} and rclone's {@code NAME.partial}. Our own have a hyphen, and were never acknowledged. */
+    /**
+     * Matches the temporary names of copying tools, such as rsync's {@code .NAME.Xa3fQz} and rclone's
+     * {@code NAME.partial}. FerroHSM's own temporary files have a hyphen after the name and do not match, because no
+     * caller was ever told that their content was saved.
+     */
     private static final Pattern PARTIAL = Pattern.compile("(.*/)\\.?([0-9]{10}\\.(?:backup|increment))\\..+");
 
     private static final Pattern CHAIN = Pattern.compile("[0-9a-f-]{36}/([0-9]{8}T[0-9]{6}Z)-[0-9a-f]{8}");
@@ -25,7 +32,10 @@ final class UnfinishedFiles {
 
     private UnfinishedFiles() {}
 
-    /** A sentence, if there are any. An empty folder that is older than the chain {@code restored} does not count. */
+    /**
+     * Returns a warning if the place has unfinished chains. A folder without a backup does not count if it is older
+     * than the chain {@code restored}.
+     */
     static Optional<String> describe(Place place, String restored) throws IOException {
         Set<String> names = names(place);
         Set<String> chains = names.stream()
@@ -52,7 +62,10 @@ final class UnfinishedFiles {
                         + ". If this place is a copy, the original may have later keys: copy it again");
     }
 
-    /** A place lists neither hidden files nor empty folders, so a folder is read directly. */
+    /**
+     * Returns the names in the place. A folder is also read directly, because {@link Place#list} omits hidden files and
+     * empty folders.
+     */
     private static Set<String> names(Place place) throws PlaceException {
         Set<String> names = new HashSet<>();
         place.list("").forEach(item -> names.add(item.name()));

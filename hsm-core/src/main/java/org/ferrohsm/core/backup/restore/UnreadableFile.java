@@ -6,14 +6,15 @@ import java.io.IOException;
 import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.core.backup.place.PlaceException;
 
-/** Tells a file that cannot be read, such as one in cold storage, from a place that has failed. */
+/** Distinguishes a single unreadable file, such as one in cold storage, from a failure of the whole backup place. */
 public final class UnreadableFile {
     private UnreadableFile() {}
 
     /**
-     * Says why a file was not read.
+     * Returns a sentence that says why a file could not be read.
      *
-     * @throws PlaceException if the place cannot list it either, so that nobody waits for each of its other files
+     * @throws PlaceException if the place cannot list the file either. The caller then gives up, instead of waiting for
+     *     each other file to fail
      */
     public static String describe(Place place, String name, IOException failure) throws PlaceException {
         place.list(name);

@@ -4,7 +4,7 @@ package org.ferrohsm.core.backup.restore;
 
 import java.time.Instant;
 
-/** The last record that a restore may include, by its number and its time. */
+/** The limit of a point-in-time restore: the highest number and the latest time that its last audit record may have. */
 public record Until(long record, Instant time) {
     public static final Until END = new Until(Long.MAX_VALUE, Instant.MAX);
 
