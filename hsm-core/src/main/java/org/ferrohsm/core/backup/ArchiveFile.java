@@ -19,10 +19,11 @@ import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.core.backup.place.PlaceException;
 
 /**
- * The name of an archive of the audit log in a place (docs/spec/backup.md). It only helps to find the file, and proves nothing.
+ * The name of a log archive in a backup place (docs/spec/backup.md). A log archive is a file of old audit records. Its
+ * name is not authenticated, and only helps to find the file.
  *
  * @param first the number of its first record
- * @param end the number after that of its last record
+ * @param end the number of its last record plus one
  */
 public record ArchiveFile(UUID log, long first, long end) {
     public static final String FOLDER = "archives/";
@@ -32,7 +33,7 @@ public record ArchiveFile(UUID log, long first, long end) {
 
     private static final Pattern FILE = Pattern.compile("([0-9]{14})-[0-9]{14}\\.audit");
 
-    /** The archives that a place lists, by log, and the oldest first. */
+    /** Lists the log archives in a backup place, grouped by audit log and oldest first. */
     public static List<ArchiveFile> in(Place place) throws PlaceException {
         return longest(
                 place.list(FOLDER).stream()
@@ -45,7 +46,10 @@ public record ArchiveFile(UUID log, long first, long end) {
                 file -> file.log + " " + file.first);
     }
 
-    /** The same in series without a gap. The records between two series of a log were pruned to a file elsewhere. */
+    /**
+     * Lists the log archives in a backup place as runs of consecutive records. If one audit log has two runs, the
+     * records between them were pruned to a file outside the place.
+     */
     public static List<List<ArchiveFile>> runs(Place place) throws PlaceException {
         List<List<ArchiveFile>> runs = new ArrayList<>();
         ArchiveFile last = null;
@@ -59,7 +63,10 @@ public record ArchiveFile(UUID log, long first, long end) {
         return runs;
     }
 
-    /** The archives in the folder of one log, or in a place that has those of only one; the oldest first. */
+    /**
+     * Lists the log archives in a local folder, oldest first. The folder either contains the files of one audit log, or
+     * is a backup place that has the files of only one audit log.
+     */
     public static List<Path> inFolder(Path folder) throws IOException {
         List<Path> logs = Files.isDirectory(folder.resolve(FOLDER))
                 ? children(folder.resolve(FOLDER)).stream()
@@ -87,7 +94,10 @@ public record ArchiveFile(UUID log, long first, long end) {
         }
     }
 
-    /** An attempt that was interrupted leaves a file whose records the next one has too. Of those that begin alike, the last counts. */
+    /**
+     * Keeps only the last, and so the longest, of the files that begin with the same record. An interrupted attempt to
+     * archive the log leaves a file whose records the next attempt writes again.
+     */
     private static <T> List<T> longest(Stream<T> sorted, Function<T, String> beginning) {
         Map<String, T> last = new LinkedHashMap<>();
         sorted.forEachOrdered(file -> last.put(beginning.apply(file), file));
@@ -98,7 +108,7 @@ public record ArchiveFile(UUID log, long first, long end) {
         return String.format(Locale.ROOT, "%s%s/%014d-%014d.audit", FOLDER, log, first, end - 1);
     }
 
-    /** How messages name it in a place. */
+    /** Returns the name of the backup place followed by the name of this file, for messages. */
     public String nameIn(Place place) {
         return place.name() + "/" + name();
     }

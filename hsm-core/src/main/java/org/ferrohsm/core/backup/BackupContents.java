@@ -2,9 +2,5 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup;
 
-/**
- * How much a backup holds.
- *
- * @param records of the audit log
- */
+/** The numbers of tokens, objects and audit records in a backup. */
 public record BackupContents(long tokens, long objects, long records) {}

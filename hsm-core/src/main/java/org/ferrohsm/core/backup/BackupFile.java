@@ -34,8 +34,8 @@ import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.store.api.StoreReader;
 
 /**
- * An open backup. Read the root key, the rows and the log in that order. {@link Manifest#read} has already checked that the
- * file is complete.
+ * A full backup that is open for reading, and the method that writes one. Read the root keys, the rows and the audit
+ * log in that order. The caller must already have checked with {@link Manifest#read} that the file is complete.
  */
 public final class BackupFile implements AutoCloseable {
     private static final byte[] TITLE = "ferrohsm-backup 1\n".getBytes(US_ASCII);
@@ -55,13 +55,13 @@ public final class BackupFile implements AutoCloseable {
     }
 
     /**
-     * What has been written.
+     * Describes a backup that has been written, apart from its manifest.
      *
-     * @param digest SHA-256 of all of it
+     * @param digest SHA-256 of all bytes that were written
      */
     public record Written(UUID id, BackupContents contents, byte[] digest) {}
 
-    /** Precedes the segments: the sealed root key, and the backup's id. */
+    /** The start of the file, before the encrypted segments: the sealed root key and the backup's id. */
     record Header(byte[] root, UUID id) {
         void write(DataOutputStream out) throws IOException {
             out.write(TITLE);
@@ -87,10 +87,10 @@ public final class BackupFile implements AutoCloseable {
     }
 
     /**
-     * Writes everything but the manifest.
+     * Writes a backup, except for the {@link Manifest} at its end.
      *
-     * @param tx the snapshot
-     * @param log its log
+     * @param tx the snapshot of the store to back up
+     * @param log the audit log in that snapshot
      * @throws UncheckedIOException if {@code out} cannot be written
      */
     public static Written write(
@@ -122,7 +122,7 @@ public final class BackupFile implements AutoCloseable {
         return open(BackupSource.of(file), seal);
     }
 
-    /** Opens a backup that messages call by the name in {@code source}. */
+    /** Opens a backup, and uses the name in {@code source} for it in error messages. */
     public static BackupFile open(BackupSource source, SealKeySource seal) {
         try {
             DataInputStream in =
@@ -155,12 +155,12 @@ public final class BackupFile implements AutoCloseable {
                 root.key(RootLabel.BACKUP), Binding.of("ferrohsm backup file").with(id));
     }
 
-    /** The root keys of the store that was backed up, which the caller has to close. */
+    /** Returns the root keys of the store that was backed up. The caller has to close them. */
     public RootKeys keys() {
         return RootKeys.of(seals, root);
     }
 
-    /** Gives every row to {@code sink}; to be called once, before {@link #log}. */
+    /** Passes every row to {@code sink}. Call it exactly once, before {@link #log}. */
     public void rows(RowSink sink) {
         try {
             rows.rows(sink);
@@ -169,7 +169,7 @@ public final class BackupFile implements AutoCloseable {
         }
     }
 
-    /** The audit log as it was. */
+    /** Returns the audit log that the backup contains. */
     public AuditSource log() {
         return rows;
     }

@@ -11,13 +11,13 @@ import org.ferrohsm.core.fault.HsmException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file that a backup is read from, and how messages speak of it.
+ * A backup file to read, with the name that error messages use for it.
  *
- * @param name what messages call it; for a temporary copy, that is the original's name
- * @param isUsersChoice whether the user has chosen this backup, and so can be advised to choose another
+ * @param name the name in messages; for a temporary copy, this is the original's name
+ * @param isUsersChoice whether the user chose this backup, so that a message can advise choosing another
  */
 public record BackupSource(Path file, String name, boolean isUsersChoice) {
-    /** A file that the user has named. */
+    /** Returns the source for a file that the user has named. */
     public static BackupSource of(Path file) {
         return new BackupSource(file, file.toString(), true);
     }
@@ -27,7 +27,10 @@ public record BackupSource(Path file, String name, boolean isUsersChoice) {
         return cause == null ? Fault.DATA_INVALID.because(message) : Fault.DATA_INVALID.because(message, cause);
     }
 
-    /** Says why the file cannot be read. For the two usual causes, Java's message is only the file's name. */
+    /**
+     * Returns the error for a file that cannot be read. It spells out a missing file and a denied permission, because
+     * Java's message for those is only the file's name.
+     */
     HsmException unreadable(IOException cause) {
         String why = cause instanceof NoSuchFileException
                 ? "there is no such file"

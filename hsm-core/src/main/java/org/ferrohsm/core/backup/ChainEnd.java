@@ -13,19 +13,21 @@ import java.util.stream.Stream;
 import org.ferrohsm.audit.log.LogPoint;
 
 /**
- * A chain that a history has accounted for, up to one of its files.
+ * A position in a backup chain, up to which a history of the store has accounted for that chain. "Accounted for" means
+ * that the files up to this one belong to the history itself, or to another history that it has merged or set aside.
  *
- * @param chain {@code LOG/CHAIN}
- * @param point the state of the log in that file
+ * @param chain the chain's folder, {@code LOG/CHAIN}
+ * @param number the number of the last file that is accounted for
+ * @param point the state of the audit log at the end of that file
  */
 public record ChainEnd(String chain, long number, LogPoint point, Kind kind) {
-    /** How the history is related to the chain. */
+    /** How the backup chain relates to the history that has accounted for it. */
     public enum Kind {
-        /** The chain has another history, of which no change has been set aside. */
+        /** The chain belongs to another history, and none of its changes has been set aside. */
         OTHER,
-        /** The history has had that state. */
+        /** The chain belongs to this history, whose audit log has passed through that state. */
         OWN,
-        /** The chain has another history, which has been set aside as a whole or in part. */
+        /** The chain belongs to another history, whose changes have been set aside in whole or in part. */
         SET_ASIDE
     }
 
@@ -40,12 +42,16 @@ public record ChainEnd(String chain, long number, LogPoint point, Kind kind) {
         return new ChainEnd(chain, number, point, Kind.SET_ASIDE);
     }
 
-    /** The furthest end of each chain, in the order of their names. */
+    /** Returns the furthest position in each backup chain, sorted by the chain's name. */
     public static NavigableMap<String, ChainEnd> byChain(Stream<ChainEnd> ends) {
         return ends.collect(Collectors.toMap(ChainEnd::chain, end -> end, ChainEnd::further, TreeMap::new));
     }
 
-    /** Taking a chain's later files does not take what was set aside of its earlier ones. */
+    /**
+     * Returns the further of two positions in one chain. If the further one was merged and the earlier one was set
+     * aside, the result counts as set aside: merging later files does not bring back the changes that were set aside in
+     * earlier ones.
+     */
     private ChainEnd further(ChainEnd other) {
         ChainEnd last = number >= other.number ? this : other;
         return last.kind == Kind.OTHER && (kind == Kind.SET_ASIDE || other.kind == Kind.SET_ASIDE)

@@ -12,7 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The name of a file in a place (docs/spec/backup.md). A name only helps to find a file, and proves nothing.
+ * The name of a file of a backup chain in a backup place (docs/spec/backup.md). The name is not authenticated, and only
+ * helps to find the file.
  *
  * @param number 0 for the chain's full backup, and from 1 on for its increments
  */
@@ -22,12 +23,12 @@ public record ChainFile(UUID log, String chain, long number) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    /** The full backup with which a chain begins. */
+    /** Returns the name of the full backup with which a new chain begins. */
     public static ChainFile first(UUID log, Instant time, UUID backup) {
         return new ChainFile(log, TIME.format(time) + "-" + backup.toString().substring(0, 8), 0);
     }
 
-    /** Empty for a file that belongs to no chain. */
+    /** Parses a file name. Returns empty unless it is the name of a full backup or an increment. */
     public static Optional<ChainFile> parse(String name) {
         Matcher parts = NAME.matcher(name);
         return parts.matches()
@@ -37,7 +38,7 @@ public record ChainFile(UUID log, String chain, long number) {
                 : Optional.empty();
     }
 
-    /** What the names of all files of the chain begin with. */
+    /** Returns the chain's folder, {@code LOG/CHAIN/}, with which the names of all its files begin. */
     public String prefix() {
         return log + "/" + chain + "/";
     }
@@ -50,7 +51,7 @@ public record ChainFile(UUID log, String chain, long number) {
                 + (number == 0 ? ".backup" : ".increment");
     }
 
-    /** Another file of the same chain. */
+    /** Returns the name of the file with the given number in this chain. */
     public ChainFile at(long other) {
         return new ChainFile(log, chain, other);
     }

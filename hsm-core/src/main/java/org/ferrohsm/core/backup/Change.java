@@ -6,7 +6,10 @@ import java.util.UUID;
 import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.TokenRow;
 
-/** A row of an {@link Increment}. It replaces the row of the same name, or is added at the end. Removing a missing row does nothing. */
+/**
+ * A changed or removed row in an {@link Increment}. On a restore, a changed row replaces the row with the same name, or
+ * is appended if there is none. Removing a row that does not exist does nothing.
+ */
 public sealed interface Change {
     record Entry(UUID scope, String name, byte[] value) implements Change {}
 

@@ -30,11 +30,12 @@ import org.ferrohsm.store.api.AuditRow;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows that have changed since the file before it in a chain, and the log's new records, from one snapshot (docs/spec/backup.md).
- * Its reader has to compare the header with that file.
+ * An incremental backup: the rows that have changed since the previous file of its backup chain, and the new audit
+ * records, all from one snapshot (docs/spec/backup.md). The reader must check the header against the previous file,
+ * because this class does not.
  *
- * @param checkpoint the log's newest
- * @param head the log's head after the last record
+ * @param checkpoint the newest signed checkpoint of the audit log, if there is one
+ * @param head the encoded head of the audit log after the last record
  */
 public record Increment(
         Header header,
@@ -42,7 +43,7 @@ public record Increment(
         List<AuditRow> records,
         @Nullable String checkpoint,
         byte[] head) {
-    /** The length of the longest file. A larger change is sent as a full backup. */
+    /** The largest allowed size of an increment's file. Larger changes are sent as a full backup. */
     public static final int MAX_BYTES = 64 << 20;
 
     private static final String KIND = "ferrohsm-increment ";
@@ -52,13 +53,14 @@ public record Increment(
     private static final int HEADER_LENGTH = TITLE.length + 2 * 16 + HASH_LENGTH + 5 * Long.BYTES + SALT_LENGTH;
 
     /**
-     * Where an increment belongs. It is not encrypted, but the key depends on it.
+     * The header, which fixes the increment's position in its backup chain. It is not encrypted, but the encryption key
+     * is derived from it, so a file with a changed header does not decrypt.
      *
      * @param backup the id of the chain's full backup
      * @param previous SHA-256 of the whole file before this one
      * @param millis when the snapshot was taken
-     * @param endRecord the number of the first record that it lacks
-     * @param change the number of the last note of changed rows that it covers, which only the store needs
+     * @param endRecord the number of the first audit record that the increment does not contain
+     * @param change the number of the last change note that the increment covers; a restore does not need it
      */
     public record Header(
             UUID log,
@@ -70,7 +72,7 @@ public record Increment(
             long endRecord,
             long change) {}
 
-    /** Reads a file, but at most one byte more than an increment can have. */
+    /** Reads an increment's file into memory. Fails as soon as it has read more than {@link #MAX_BYTES}. */
     public static byte[] bytes(InputStream in, String name) throws IOException {
         byte[] file = in.readNBytes(MAX_BYTES + 1);
         if (file.length > MAX_BYTES) {
@@ -79,7 +81,10 @@ public record Increment(
         return file;
     }
 
-    /** The header, which is not authentic until the file has been opened. The rest of the file need not be there. */
+    /**
+     * Parses the header from the first bytes of a file; the rest may be absent. The result is not authenticated until
+     * {@link #open} has decrypted the file.
+     */
     public static Header header(byte[] file, String name) {
         int compared = Math.min(file.length, TITLE.length);
         int differs = Arrays.mismatch(file, 0, compared, TITLE, 0, compared);
@@ -103,10 +108,10 @@ public record Increment(
     }
 
     /**
-     * Decrypts a file, and authenticates every byte of it.
+     * Decrypts an increment's file, and authenticates every byte of it.
      *
-     * @param root the current root key of the chain's full backup
-     * @throws HsmException DATA_INVALID with the cause
+     * @param root the root key that was current when the chain's full backup was written
+     * @throws HsmException DATA_INVALID if the file is not a valid increment, with a message that says why
      */
     public static Increment open(byte[] file, String name, RootKey root) {
         Header header = header(file, name);
@@ -126,7 +131,7 @@ public record Increment(
         return parse(header, plain, name);
     }
 
-    /** Reads what the segments contain. */
+    /** Parses the rows and audit records in the decrypted segments, and checks them against the header. */
     static Increment parse(Header header, byte[] plain, String name) {
         InputStream in = new ByteArrayInputStream(plain);
         RowInput rows = new RowInput(in);
@@ -156,9 +161,9 @@ public record Increment(
                 Objects.requireNonNull(rows.end().head()));
     }
 
-    /** The file. It can be longer than {@link #MAX_BYTES}, and must then not be sent. */
+    /** Encrypts the increment and returns its file. The caller must not send one that exceeds {@link #MAX_BYTES}. */
     public byte[] seal(RootKey root, SecureRandom random) {
-        // Nodes can write the same number at once, and no two files may share a key.
+        // The salt gives each file its own key, even if two nodes write the same increment number at once.
         byte[] salt = new byte[SALT_LENGTH];
         random.nextBytes(salt);
         byte[] start = ByteBuffer.allocate(HEADER_LENGTH)

@@ -21,13 +21,14 @@ import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.crypto.primitive.Binding;
 
 /**
- * The file beside a full backup that says what its chain continues (docs/spec/backup.md). The store's first root key authenticates it,
- * because every copy of the store has that key, also after a restore or a rotation.
+ * The small file beside a full backup that names the backup chains which its chain continues (docs/spec/backup.md). It
+ * is authenticated with a MAC under the store's first root key, because every copy of the store has that key, even
+ * after a restore or a rotation.
  *
- * @param chain {@code LOG/CHAIN}
- * @param head the state of the log in the full backup
- * @param root SHA-256 of the backup's entry {@code root}
- * @param earlier the chains that came before it
+ * @param chain the chain's folder, {@code LOG/CHAIN}
+ * @param head the state of the audit log in the full backup
+ * @param root SHA-256 of the backup's entry {@code root}, which is the sealed root key
+ * @param earlier the chains that the store had accounted for when it wrote the full backup
  */
 public record Lineage(
         String chain,
@@ -64,7 +65,7 @@ public record Lineage(
         return file.toByteArray();
     }
 
-    /** Empty unless a copy of this store has written exactly this file. */
+    /** Verifies the file's MAC and parses it. Returns empty unless a copy of this store wrote exactly these bytes. */
     public static Optional<Lineage> open(byte[] file, RootKey first) {
         int end = Math.max(0, file.length - HASH);
         return MessageDigest.isEqual(mac(first, Arrays.copyOf(file, end)), Arrays.copyOfRange(file, end, file.length))
@@ -72,7 +73,7 @@ public record Lineage(
                 : Optional.empty();
     }
 
-    /** What a file says, which is not authentic; empty if it is malformed. */
+    /** Parses the file without verifying its MAC, so the result may be forged. Returns empty if it is malformed. */
     public static Optional<Lineage> claimedBy(byte[] file) {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(file))) {
             if (!Arrays.equals(in.readNBytes(TITLE.length), TITLE)) {

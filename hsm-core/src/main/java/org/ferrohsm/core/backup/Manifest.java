@@ -33,11 +33,11 @@ import org.ferrohsm.crypto.primitive.HostJce;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stands at the end of a backup: the record that the audit log has of it, proven by a signed checkpoint. Read without
- * any key, after the whole file has been found to be what the record tells of.
+ * The trailer of a full backup: the audit record of the backup, with a proof that a signed checkpoint of the audit log
+ * includes that record. Reading it needs no key, and checks that the file has the hash that the record states.
  *
- * @param proof the text of the proof, whose signatures are another question
- * @param record the record of the backup
+ * @param proof the text of the inclusion proof; only {@link #unsigned} checks its signatures
+ * @param record the audit record of the backup
  */
 public record Manifest(String proof, AuditRecord record) {
     private static final int MAX_PROOF = 1 << 18;
@@ -46,7 +46,7 @@ public record Manifest(String proof, AuditRecord record) {
     private static final String OBJECTS = "objects";
     private static final String RECORDS = "records";
 
-    /** The record that is to be made of a backup. */
+    /** Adds a backup's hash, id and counts to the audit event that records it. */
     public static AuditEvent.Builder event(AuditEvent.Builder event, BackupFile.Written written) {
         return event.requestHash(written.digest())
                 .detail(ID, written.id().toString())
@@ -56,16 +56,16 @@ public record Manifest(String proof, AuditRecord record) {
     }
 
     /**
-     * Reads a backup to its end.
+     * Reads a backup to its end, checks its hash and the inclusion proof, and returns its manifest.
      *
-     * @throws HsmException ARGUMENTS_BAD if it cannot be read or is none; DATA_INVALID if any byte of it is not as it was
-     *     written
+     * @throws HsmException ARGUMENTS_BAD if the file cannot be read or is not a backup; DATA_INVALID if it has been
+     *     changed or truncated
      */
     public static Manifest read(Path file, Progress progress) {
         return read(BackupSource.of(file), progress);
     }
 
-    /** Reads a backup that messages call by the name in {@code source}. */
+    /** Reads and checks a backup, and uses the name in {@code source} for it in error messages. */
     public static Manifest read(BackupSource source, Progress progress) {
         MessageDigest digest = HostJce.sha256();
         try (InputStream whole = new Counted(Files.newInputStream(source.file()), Files.size(source.file()), progress);
@@ -73,7 +73,7 @@ public record Manifest(String proof, AuditRecord record) {
                         new DataInputStream(new DigestInputStream(new BufferedInputStream(whole, 1 << 16), digest))) {
             BackupFile.Header.read(in, source);
             while (SealedInput.Segment.read(in).kind() != SealedOutput.LAST) {
-                // The next one.
+                // The segments only have to pass through the digest.
             }
             byte[] found = digest.digest();
             String proof = new String(in.readNBytes(MAX_PROOF + 1), StandardCharsets.UTF_8);
@@ -108,11 +108,11 @@ public record Manifest(String proof, AuditRecord record) {
     }
 
     /**
-     * Checks who signed it.
+     * Verifies the signatures of the checkpoint in the proof.
      *
-     * @param keys the log's public keys, empty if they are not there
-     * @return why that is not known, null if they did
-     * @throws HsmException DATA_INVALID if somebody else did
+     * @param keys the audit log's public keys; empty if they are not available
+     * @return null if these keys signed it, or advice for the user if there are no keys to check with
+     * @throws HsmException DATA_INVALID if these keys did not sign it
      */
     public @Nullable String unsigned(String name, List<NoteKey> keys) {
         if (keys.isEmpty()) {
@@ -126,17 +126,17 @@ public record Manifest(String proof, AuditRecord record) {
         return null;
     }
 
-    /** The backup's identity. */
+    /** Returns the backup's id. */
     public UUID id() {
         return UUID.fromString(record.event().text(ID).orElseThrow());
     }
 
-    /** When it was made, by the clock of the machine that made it. */
+    /** Returns when the backup was made, by the clock of the machine that made it. */
     public Instant madeAt() {
         return Instant.ofEpochMilli(record.wallMillis());
     }
 
-    /** How much it holds. */
+    /** Returns the numbers of tokens, objects and audit records in the backup. */
     public BackupContents contents() {
         return new BackupContents(number(TOKENS), number(OBJECTS), number(RECORDS));
     }
@@ -145,7 +145,7 @@ public record Manifest(String proof, AuditRecord record) {
         return record.event().number(name).orElse(0);
     }
 
-    /** Tells how much has been read. */
+    /** A stream that reports the number of bytes read so far to a {@link Progress}. */
     private static final class Counted extends FilterInputStream {
         private final long size;
         private final Progress progress;

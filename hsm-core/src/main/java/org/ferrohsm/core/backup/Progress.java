@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup;
 
-/** Is told how far long work has come. */
+/** Receives progress reports from a long operation. */
 @FunctionalInterface
 public interface Progress {
-    /** So much is done of so much. */
+    /** Reports that {@code done} of {@code total} units of work are finished. */
     void at(long done, long total);
 }

@@ -17,15 +17,19 @@ import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.audit.tlog.TreeHash;
 
 /**
- * The log that a restore or a salvage has replaced, the state that it took, and when it did so.
+ * The origin of a restored or salvaged store. Both operations begin a new audit log, and this names the old one.
  *
- * @param inPlace how many records of that log the restored place had then; {@link Long#MAX_VALUE} if the source was no place
+ * @param log the id of the old audit log
+ * @param point the state of the old log that was restored
+ * @param millis when the restore ran
+ * @param inPlace how many records of the old log the backup place had at that time; {@link Long#MAX_VALUE} if the
+ *     source was not a backup place
  */
 public record RestoredFrom(UUID log, LogPoint point, long millis, long inPlace) {
-    /** The detail of a record RESTORE that has {@link #inPlace}. */
+    /** The name of the detail in a RESTORE record that stores {@link #inPlace}. */
     public static final String IN_PLACE = "old-records-in-place";
 
-    /** Empty for any record but the last one of a restore. */
+    /** Reads the origin from the last RESTORE record of a restore. Returns empty for any other audit record. */
     public static Optional<RestoredFrom> of(AuditRecord record) {
         AuditEvent event = record.event();
         try {
@@ -43,7 +47,7 @@ public record RestoredFrom(UUID log, LogPoint point, long millis, long inPlace) 
                             record.wallMillis(),
                             event.number(IN_PLACE).orElse(Long.MAX_VALUE)));
         } catch (IllegalArgumentException e) {
-            // A salvaged store may have had no head, and so no name for its log.
+            // A salvaged store may have lost the head of its audit log, so the old log's id may be unknown.
             return Optional.empty();
         }
     }

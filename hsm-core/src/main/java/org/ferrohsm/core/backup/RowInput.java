@@ -21,7 +21,7 @@ import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.TokenRow;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what {@link RowOutput} wrote: first the rows, then the log. */
+/** Reads what {@link RowOutput} wrote: first the store's rows, then the audit log. */
 final class RowInput implements AuditSource {
     private final DataInputStream in;
     private @Nullable UUID log;
@@ -33,7 +33,7 @@ final class RowInput implements AuditSource {
         this.in = new DataInputStream(in);
     }
 
-    /** Gives every row before the log. */
+    /** Passes the rows of a full backup to {@code sink}, and stops where the audit log begins. */
     void rows(RowSink sink) throws IOException {
         for (int kind = in.readUnsignedByte(); kind != RowOutput.LOG; kind = in.readUnsignedByte()) {
             switch (kind) {
@@ -46,7 +46,7 @@ final class RowInput implements AuditSource {
         beginLog();
     }
 
-    /** The same for an increment. */
+    /** Passes the changed and removed rows of an increment to {@code sink}, and stops where the audit log begins. */
     void changes(Consumer<Change> sink) throws IOException {
         for (int kind = in.readUnsignedByte(); kind != RowOutput.LOG; kind = in.readUnsignedByte()) {
             sink.accept(
@@ -119,7 +119,7 @@ final class RowInput implements AuditSource {
         return new End(head, null);
     }
 
-    /** What is read from stays open. */
+    /** Ends the reading, but leaves the underlying stream open. */
     @Override
     public void close() {
         ended = true;

@@ -20,7 +20,7 @@ import org.ferrohsm.store.api.TokenRow;
 import org.ferrohsm.store.entry.EntryKind;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the rows of a store one after the other, the audit log last; {@link RowInput} reads them. */
+/** Serializes the rows of a store, followed by its audit log. {@link RowInput} reads them. */
 final class RowOutput {
     static final int END = 0;
     static final int ENTRY = 1;
@@ -42,9 +42,10 @@ final class RowOutput {
     }
 
     /**
-     * Writes everything.
+     * Writes the content of a full backup: the store's entries, each token with its entries and objects, and the audit
+     * log.
      *
-     * @param log the log of the same snapshot
+     * @param log the audit log in the same snapshot as {@code tx}
      */
     BackupContents write(StoreReader tx, AuditSource log) throws IOException {
         List<TokenRow> tokens = tx.tokens();

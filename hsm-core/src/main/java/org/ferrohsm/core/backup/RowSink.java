@@ -7,9 +7,9 @@ import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
 
-/** Takes the rows of a backup: each token before what belongs to it. */
+/** Receives the rows of a backup. Each token arrives before its entries and objects. */
 public interface RowSink {
-    /** For a reader who only wants the log, which comes after the rows. */
+    /** Discards all rows. It serves readers that only want the audit log, which comes after the rows. */
     RowSink NONE = new RowSink() {
         @Override
         public void entry(UUID scope, String name, byte[] value) {}
@@ -27,7 +27,7 @@ public interface RowSink {
 
     void object(ObjectRow row);
 
-    /** Puts them into a store. */
+    /** Returns a sink that writes the rows to a store. */
     static RowSink into(StoreWriter tx) {
         return new RowSink() {
             @Override

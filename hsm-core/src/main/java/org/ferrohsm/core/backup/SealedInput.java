@@ -9,7 +9,10 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.primitive.Envelope;
 
-/** Reads what {@link SealedOutput} wrote, and gives nothing of a segment that is not as it was written. */
+/**
+ * Decrypts the stream that {@link SealedOutput} wrote. It authenticates each segment before it returns any byte of that
+ * segment.
+ */
 final class SealedInput extends InputStream {
     private final DataInputStream in;
     private final SecretBytes key;
@@ -23,9 +26,9 @@ final class SealedInput extends InputStream {
         this.key = key;
     }
 
-    /** One stored segment, with its kind. */
+    /** One encrypted segment. Its kind says whether it is the last one. */
     record Segment(int kind, byte[] sealed) {
-        /** The next one; DATA_INVALID if there is something else. */
+        /** Reads the next segment. Fails with DATA_INVALID if its kind or length is invalid. */
         static Segment read(DataInputStream in) throws IOException {
             int kind = in.readUnsignedByte();
             int length = in.readInt();

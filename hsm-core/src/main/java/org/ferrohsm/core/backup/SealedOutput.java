@@ -12,8 +12,9 @@ import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.Envelope;
 
 /**
- * Seals what is written in segments, so that neither end needs more memory than one; each is bound to its number and to
- * whether it is the last.
+ * Encrypts a stream in authenticated segments, so that writer and reader need memory for only one segment. The
+ * associated data of each segment has its number and says whether it is the last, so reordering and truncation are
+ * detected.
  */
 final class SealedOutput extends OutputStream {
     static final int SEGMENT = 1 << 16;
@@ -28,7 +29,7 @@ final class SealedOutput extends OutputStream {
     private long number;
     private boolean closed;
 
-    /** Writes to {@code out}, which stays open, under a key that no other file has. */
+    /** Creates a stream that writes to {@code out} and never closes it. No other file may use {@code key}. */
     SealedOutput(OutputStream out, SecretBytes key, SecureRandom random) {
         this.out = new DataOutputStream(out);
         this.key = key;

@@ -29,9 +29,9 @@ import org.ferrohsm.core.remote.RequestSigner;
 import org.ferrohsm.core.remote.S3Requests;
 import org.jspecify.annotations.Nullable;
 
-/** The signed requests of a {@link BucketPlace}, each with a time limit and a few retries. */
+/** The S3 client of a {@link BucketPlace}. It signs each request, limits its duration, and retries it a few times. */
 final class Bucket {
-    /** Files are sent and fetched in parts of this size. S3 allows 10,000 parts. */
+    /** The size in bytes of the parts in which files are uploaded and downloaded. S3 allows 10,000 parts per file. */
     static final int PART = 8 << 20;
 
     private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -40,13 +40,13 @@ final class Bucket {
     private static final Pattern AWS_HOST = Pattern.compile(
             "(?:.*\\.)?s3[.-](?:.*\\.)?([a-z]{2}(?:-[a-z]+)+-\\d+)\\.(?:vpce\\.)?amazonaws\\.com(?:\\.cn)?");
 
-    /** The errors with a status of 400 or 409 after which a request should be repeated. */
+    /** The S3 error codes that come with HTTP status 400 or 409, but after which a request should be retried. */
     private static final Set<String> TRANSIENT =
             Set.of("RequestTimeout", "ConditionalRequestConflict", "OperationAborted");
 
     final String name;
 
-    /** Empty, or ends with a slash. */
+    /** The prefix of all object names in this backup place. It is empty or ends with a slash. */
     final String prefix;
 
     private final URI server;
@@ -70,12 +70,12 @@ final class Bucket {
         this.sender = new HttpSender(LIMIT, null, settings.proxies(), PART);
     }
 
-    /** A request without a body about the bucket itself. */
+    /** Sends a GET request for the bucket itself, such as a listing. */
     HttpAnswer get(String query) throws PlaceException {
         return send("GET", url("", query), Map.of(), new byte[0], 0);
     }
 
-    /** A request about a file. {@code query} is empty, or encoded and sorted. */
+    /** Sends a request for a file. {@code query} must be empty, or URL-encoded with its parameters sorted. */
     HttpAnswer send(String method, String file, String query, Map<String, String> headers, byte[] body)
             throws PlaceException {
         URI uri = url("/" + prefix + FileNames.checked(file), query);
@@ -92,7 +92,7 @@ final class Bucket {
         try {
             TreeMap<String, String> all = new TreeMap<>(headers);
             if (method.equals("PUT")) {
-                // A bucket with object lock demands it.
+                // A bucket with object lock requires the header Content-MD5.
                 byte[] md5 = settings.engines().digest("MD5").digest(body);
                 all.put("content-md5", Base64.getEncoder().encodeToString(md5));
             }
@@ -116,7 +116,7 @@ final class Bucket {
                                 .isPresent());
     }
 
-    /** The region that an address of AWS names. It accepts no signature for another. */
+    /** Returns the region in an AWS host name, or empty for other hosts. AWS rejects signatures for another region. */
     static Optional<String> region(URI server) {
         return Optional.of(AWS_HOST.matcher(String.valueOf(server.getHost())))
                 .filter(Matcher::matches)
@@ -140,14 +140,17 @@ final class Bucket {
                         settings.clock().instant());
     }
 
-    /** The key's file is read again for the next request, so that a corrected key needs no restart. */
+    /**
+     * Returns the exception for a refused request, and drops the cached access key. The next request reads the key file
+     * again, so a corrected key needs no restart.
+     */
     PlaceException refused(String what, HttpAnswer answer) {
         keys = null;
         return new PlaceException(
                 Kind.UNAVAILABLE, "cannot " + what + " in the place " + name + ": " + S3Requests.refusal(answer), null);
     }
 
-    /** The contents of an answer's elements with this name, still escaped. S3's answers need no more of XML. */
+    /** Returns the content of each XML element with this name, still escaped. S3's responses need no full parser. */
     static List<String> elements(String xml, String element) {
         return Pattern.compile("<" + element + ">(.*?)</" + element + ">", Pattern.DOTALL)
                 .matcher(xml)

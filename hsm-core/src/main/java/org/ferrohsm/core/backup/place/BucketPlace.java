@@ -25,7 +25,10 @@ import org.ferrohsm.core.http.Retries;
 import org.ferrohsm.core.remote.S3Requests;
 import org.ferrohsm.crypto.primitive.HostJce;
 
-/** A place in a bucket of an S3-compatible store. With object lock, each file gets the bucket's default retention. */
+/**
+ * A backup place in an S3-compatible bucket. If the bucket has object lock, each file gets the bucket's default
+ * retention period.
+ */
 public final class BucketPlace implements Place {
     private static final int MAX_PAGES = 10_000;
     private static final byte[] NOTHING = new byte[0];
@@ -34,7 +37,10 @@ public final class BucketPlace implements Place {
     private final Bucket bucket;
     private volatile boolean isProbed;
 
-    /** The place at {@code https://host/bucket/prefix}, with the key and the region that anchors use. */
+    /**
+     * Creates the place for {@code https://host/bucket/prefix}. It uses the access key and region of the audit log's
+     * anchors.
+     */
     public BucketPlace(URI url, AnchorSettings settings, Retries retries) {
         this.bucket = new Bucket(url, settings, retries);
     }
@@ -49,15 +55,22 @@ public final class BucketPlace implements Place {
         return Optional.empty();
     }
 
-    /** A bucket that is away does not look empty, so it needs no marker. */
+    /**
+     * Does nothing. Unlike an unmounted disk, an unreachable bucket does not look empty, so no marker has to tell the
+     * two apart.
+     */
     @Override
     public void setUp() {}
 
-    /** Writes the marker until that is refused, and reads it. Two nodes could overwrite each other's files in a bucket that never refuses. */
+    /**
+     * Checks that the bucket supports conditional writes, and can be read and listed. It writes the marker file up to
+     * twice, and expects a refusal because the file exists. Without conditional writes, two nodes could overwrite each
+     * other's files.
+     */
     @Override
     public void probe() throws PlaceException {
         isProbed = false;
-        // The first write may be the one that creates it.
+        // The first write may create the marker, so only a second success shows that overwriting is possible.
         for (int write = 1; create("PUT", FolderPlace.MARKER, "", FolderPlace.MARKER_TEXT.getBytes(UTF_8)); write++) {
             if (write == 2) {
                 throw noConditionalWrites();
@@ -146,7 +159,7 @@ public final class BucketPlace implements Place {
         }
         DigestInputStream in = new DigestInputStream(content, HostJce.sha256());
         try {
-            // This spares the upload of a file that is there.
+            // The HEAD request avoids uploading a file that already exists.
             if (head(name).isEmpty() && upload(name, in)) {
                 return;
             }
@@ -169,12 +182,12 @@ public final class BucketPlace implements Place {
         if (answer.status() == 200 || answer.status() == 404) {
             return Optional.of(answer).filter(found -> found.status() == 200);
         }
-        // The answer to HEAD has no body, and so no error code.
+        // A response to HEAD has no body and so no error code. A GET of one byte fetches that code.
         HttpAnswer told = bucket.send("GET", name, "", Map.of("range", "bytes=0-0"), NOTHING);
         throw bucket.refused("look for " + name, told.status() >= 300 ? told : answer);
     }
 
-    /** False if the name is taken. */
+    /** Uploads a file, in parts if it is large. Returns false if a file with this name already exists. */
     private boolean upload(String name, InputStream in) throws IOException {
         byte[] part = in.readNBytes(Bucket.PART);
         if (part.length < Bucket.PART) {
@@ -209,7 +222,7 @@ public final class BucketPlace implements Place {
         if (answer.status() == 501) {
             throw noConditionalWrites();
         }
-        // S3 can report a failure to join the parts after it has sent the status 200.
+        // S3 can send the status 200 and then report in the body that completing a multipart upload failed.
         if (answer.status() != 412
                 && (answer.status() != 200 || Bucket.body(answer).contains("<Error>"))) {
             throw bucket.refused("write " + name, answer);
@@ -221,11 +234,14 @@ public final class BucketPlace implements Place {
         try {
             bucket.send("DELETE", name, upload, Map.of(), NOTHING);
         } catch (PlaceException e) {
-            // The caller is told why the upload failed. Its parts are no file, and only take space.
+            // The caller reports why the upload failed. Leftover parts use space, but never appear as a file.
         }
     }
 
-    /** Deletes the version itself. Otherwise a bucket with versions would only hide the file, and keep its bytes. */
+    /**
+     * Deletes a file by its version id, if it has one. In a versioned bucket, a plain DELETE would only hide the file
+     * and keep its bytes.
+     */
     @Override
     public void delete(String name) throws PlaceException {
         Optional<HttpAnswer> found = head(name);
@@ -250,7 +266,8 @@ public final class BucketPlace implements Place {
         try {
             return isLocked();
         } catch (PlaceException e) {
-            // The key need not have that permission, and the caller reports the refusal itself.
+            // The access key may lack the permission to ask for object lock. The caller still reports the refused
+            // deletion.
             return false;
         }
     }
@@ -268,7 +285,7 @@ public final class BucketPlace implements Place {
         throw bucket.refused("ask for object lock (s3:GetBucketObjectLockConfiguration)", answer);
     }
 
-    /** Fetches one part at a time. A short part is the last one. */
+    /** A stream that downloads a file with one range request per part. A short part ends the file. */
     private final class Download extends InputStream {
         private final String name;
         private byte[] part = NOTHING;

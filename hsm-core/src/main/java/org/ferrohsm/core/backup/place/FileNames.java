@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The rule for the names of a place's files, which keeps each of them inside the place. */
+/** Validates the names of files in a backup place, so that no name can refer to a file outside the place. */
 final class FileNames {
     static final int MAX_DEPTH = 8;
 
@@ -27,7 +27,7 @@ final class FileNames {
         return name;
     }
 
-    /** The sorted names of the folders directly below {@code prefix} that these paths lead through. */
+    /** Returns the sorted names of the folders directly below {@code prefix} that occur in these paths. */
     static List<String> folders(String prefix, Stream<String> paths) {
         return paths.filter(path -> path.startsWith(prefix) && path.indexOf('/', prefix.length()) >= 0)
                 .map(path -> path.substring(prefix.length(), path.indexOf('/', prefix.length())))

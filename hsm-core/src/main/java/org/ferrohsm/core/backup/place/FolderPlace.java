@@ -31,8 +31,9 @@ import org.ferrohsm.platform.Durable;
 import org.ferrohsm.platform.PrivateFiles;
 
 /**
- * A place in a folder. A marker file tells it from the empty folder that a mount point is without its disk. A call waits for as long
- * as the file system does, so it must not run on a thread that serves a client.
+ * A backup place in a folder. A marker file distinguishes the folder from the empty mount point of a disk that is not
+ * mounted. Calls have no timeout and block for as long as the file system does, so they must not run on a thread that
+ * serves a client.
  */
 public final class FolderPlace implements Place {
     public static final String MARKER = "ferrohsm-place";
@@ -122,7 +123,7 @@ public final class FolderPlace implements Place {
                 items.add(new Item(name, found.size()));
             }
         } catch (NoSuchFileException e) {
-            // It has been deleted since the folder was read.
+            // The file or folder was deleted after its parent was listed.
         }
     }
 
@@ -131,7 +132,7 @@ public final class FolderPlace implements Place {
         requireSetUp();
         Path file = file(name);
         try {
-            // Opening a pipe would never return.
+            // Only regular files are opened, because opening a named pipe could block forever.
             if (Files.readAttributes(file, BasicFileAttributes.class).isRegularFile()) {
                 return Files.newInputStream(file);
             }
@@ -167,14 +168,17 @@ public final class FolderPlace implements Place {
         }
     }
 
-    /** Whether {@code file} has the bytes of {@code part} afterwards. */
+    /**
+     * Gives the temporary file {@code part} the name {@code file}, without overwriting. Returns false if a different
+     * file already has that name.
+     */
     private static boolean publish(Path part, Path file) throws IOException {
         try {
             try {
                 Durable.publish(part, file);
                 return true;
             } catch (FileSystemException | UnsupportedOperationException e) {
-                // FAT and many network shares have no hard links. This refuses a name that is taken, too.
+                // FAT and many network shares have no hard links. A move also refuses to replace an existing file.
                 Files.move(part, file);
             }
         } catch (FileAlreadyExistsException e) {
@@ -201,7 +205,11 @@ public final class FolderPlace implements Place {
         Durable.sync(wanted);
     }
 
-    /** The folder changes its owner under a random name, so that no link in its path can make root give another one away. */
+    /**
+     * Creates a subfolder for the owner of the backup place, when this process runs under another account. It changes
+     * the owner under a random name and then renames the folder, so that a symbolic link in the path cannot make root
+     * give away another folder.
+     */
     private void createForOwner(Path wanted) throws IOException {
         Path fresh = PrivateFiles.createFolders(Durable.aside(wanted));
         try {
@@ -229,7 +237,10 @@ public final class FolderPlace implements Place {
         }
     }
 
-    /** Returns the nearest folder that remains. */
+    /**
+     * Deletes {@code inner} and its parents within the place while they are empty. Returns the nearest folder that
+     * remains.
+     */
     private Path removeIfEmpty(Path inner) throws IOException {
         if (inner.equals(folder)) {
             return inner;
@@ -270,13 +281,16 @@ public final class FolderPlace implements Place {
         }
     }
 
-    /** Names the owner of what is in the way, since the daemon cannot open what another account has copied there. */
+    /**
+     * Returns a phrase that names the owner of the inaccessible path, or of its nearest parent that can be examined.
+     * The daemon cannot open files that another account has copied into the place, and this shows the user that cause.
+     */
     private static String culprit(AccessDeniedException denied) {
         for (Path path = Path.of(String.valueOf(denied.getFile())); path != null; path = path.getParent()) {
             try {
                 return ": " + path + " belongs to " + Files.getOwner(path).getName();
             } catch (IOException e) {
-                // It does not exist, or the folder above it is closed.
+                // The path does not exist, or its parent cannot be searched, so try the parent.
             }
         }
         return "";

@@ -9,49 +9,53 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps files, which are added and deleted but never changed. Nothing that it returns is trusted. A file's name is a path such as
- * {@code a/b/c}, whose parts have letters, digits, dots, hyphens and underscores, and do not begin with a dot. Threads can share a
- * place.
+ * A backup place: a folder or bucket in which files are added and deleted, but never changed. Nothing that it returns
+ * is trusted. Implementations are thread-safe.
+ *
+ * <p>A file's name is a path such as {@code a/b/c}. Each part consists of letters, digits, dots, hyphens and
+ * underscores, and does not begin with a dot.
  */
 public interface Place {
     /** A file, and its length in bytes. */
     record Item(String name, long size) {}
 
-    /** How messages and records name the place. It has no password. */
+    /** Returns the name of the place for messages and audit records. It contains no password. */
     String name();
 
-    /** Its folder, if it is one. */
+    /** Returns the path if the place is a folder, and empty if it is a bucket. */
     Optional<Path> folder();
 
     /**
-     * Sets up a new place, and does nothing to one that is set up. Until then, all other calls fail with {@link
-     * PlaceException.Kind#NOT_SET_UP}. A store must not call this for a place that it has written to: there, an empty folder is a
-     * disk that is not mounted.
+     * Prepares a new place for use, and does nothing if that has been done. Until then, reading, listing or writing a
+     * folder fails with {@link PlaceException.Kind#NOT_SET_UP}; a bucket needs no preparation. A store must not call
+     * this for a place that it has already written to, because an empty folder then means that the disk is not mounted.
      */
     void setUp() throws PlaceException;
 
-    /** Fails if the place is away, or lacks something that a writer relies on. */
+    /** Checks that the place is reachable and has the features that a writer relies on, and throws otherwise. */
     default void probe() throws PlaceException {
         list("none/");
     }
 
-    /** The files whose names begin with {@code prefix}, sorted by name. */
+    /** Lists the files whose names begin with {@code prefix}, sorted by name. */
     List<Item> list(String prefix) throws PlaceException;
 
     /**
-     * The sorted names of the folders directly below {@code prefix}, which is empty or ends with a slash. A folder may be empty. In a
-     * real place, the cost does not grow with the files in them.
+     * Returns the sorted names of the folders directly below {@code prefix}, which is empty or ends with a slash. The
+     * result may include empty folders. This default lists every file, but {@link FolderPlace} and {@link BucketPlace}
+     * override it so that the cost does not grow with the number of files.
      */
     default List<String> folders(String prefix) throws PlaceException {
         return FileNames.folders(prefix, list(prefix).stream().map(Item::name));
     }
 
-    /** A file's bytes. */
+    /** Opens a file for reading. */
     InputStream read(String name) throws PlaceException;
 
     /**
-     * Adds a file, which appears whole or not at all, and is durable when this returns. Adding the same bytes again succeeds, so a
-     * call whose result is unknown can be repeated. Other bytes fail with {@link PlaceException.Kind#TAKEN}.
+     * Adds a file atomically, and returns once it is durable. If the file exists with the same content, the call
+     * succeeds, so a call whose outcome is unknown can be repeated. If it exists with other content, the call fails
+     * with {@link PlaceException.Kind#TAKEN}.
      */
     void add(String name, InputStream content) throws PlaceException;
 

@@ -5,20 +5,20 @@ package org.ferrohsm.core.backup.place;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** A call to a place has failed. The message names the place and the cause. */
+/** Signals that a call to a backup place has failed. The message names the place and the cause. */
 public final class PlaceException extends IOException {
     private static final long serialVersionUID = 1L;
 
     /** The failures that callers treat differently. */
     public enum Kind {
-        /** The folder is new, or its disk is not mounted. */
+        /** The folder has no marker file: it is new, or its disk is not mounted. */
         NOT_SET_UP,
         NO_SUCH_FILE,
-        /** A file of that name has other bytes. */
+        /** A file with that name already exists, and has different content. */
         TAKEN,
-        /** The file cannot be deleted yet. */
+        /** The deletion was refused by a bucket with object lock, so it may succeed later. */
         LOCKED,
-        /** The place is full, read-only, too slow, out of reach, or refuses this account. */
+        /** The place is full, read-only, too slow or unreachable, or it denies access to this account. */
         UNAVAILABLE
     }
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-/** The places that keep continuous backups: folders, and buckets of S3-compatible stores. */
+/** Backup places, which store the files of continuous backups: folders and S3-compatible buckets. */
 @NullMarked
 package org.ferrohsm.core.backup.place;
 
