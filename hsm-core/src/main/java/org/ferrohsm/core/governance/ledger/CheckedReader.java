@@ -24,14 +24,20 @@ import org.ferrohsm.store.api.TokenRow;
 import org.ferrohsm.store.api.TokenStore;
 import org.ferrohsm.store.entry.EntryKind;
 
-/** The reads of one transaction of a {@link CheckedStore}. Each fails with DEVICE_ERROR where the store's answer is not the true one. */
+/**
+ * A read transaction of a {@link CheckedStore}. It checks what the database returns for a token against the state that
+ * the audit log confirms, and fails with DEVICE_ERROR on a mismatch.
+ */
 class CheckedReader extends ForwardingReader {
-    /** Pages that are derived from the rows are missing, and this transaction cannot write them. */
+    /**
+     * Signals that pages of a hash tree are missing. They can be rebuilt from the rows, but only in a write
+     * transaction.
+     */
     static final class NeedsRepair extends RuntimeException {
         private static final long serialVersionUID = 1;
     }
 
-    /** The two trees of a covered token. */
+    /** The two hash trees of a token whose policy has version 2: one of its entries, and one of its objects. */
     enum Tree {
         ENTRIES,
         OBJECTS
@@ -39,7 +45,7 @@ class CheckedReader extends ForwardingReader {
 
     final Coverage coverage;
 
-    /** The tokens about which this transaction has asked the log. */
+    /** The state of each token that this transaction has already confirmed with the audit log. */
     final Map<UUID, Confirmed> confirmed = new HashMap<>();
 
     final RepeatedReads unchecked;
@@ -53,18 +59,22 @@ class CheckedReader extends ForwardingReader {
         this.unchecked = unchecked;
     }
 
-    /** What the log says of a token, perhaps from another snapshot of the same revision. */
+    /**
+     * Returns the token's confirmed state, from the store's cache if possible. A cached state may come from another
+     * snapshot, so a mismatch with it must be checked again with {@link #exact}.
+     */
     Confirmed assumed(UUID token) {
         Confirmed known = confirmed.get(token);
         if (known == null) {
-            // A remote store has just been asked by whoever depends on the answer.
+            // Reuse a remote store's recent revision to save a round trip. A caller that depends on the current
+            // revision has just asked for it.
             long recent = store.recentRevision();
             known = store.recall(token, recent == TokenStore.NO_REVISION ? store.revision() : recent);
         }
         return known == null ? exact(token) : known;
     }
 
-    /** What the log says of a token in this very snapshot. */
+    /** Returns the token's state as the audit log confirms it in this transaction's own snapshot, and caches it. */
     Confirmed exact(UUID token) {
         Confirmed known = confirmed.get(token);
         if (known == null) {
@@ -77,17 +87,26 @@ class CheckedReader extends ForwardingReader {
         return known;
     }
 
-    /** Makes a tree fit for reading after one of its pages was found missing. */
+    /**
+     * Rebuilds a hash tree that has a missing page. A read transaction cannot write, so it throws {@code NeedsRepair},
+     * and the store repeats the work in a write transaction.
+     */
     void repair(UUID token, Tree tree) {
         throw new NeedsRepair();
     }
 
-    /** The state root for which the token's objects are listed. */
+    /** Returns the state root with which the token's object listing must be read. */
     byte[] listedState(UUID token, Confirmed state) {
         return state.objects();
     }
 
-    /** The answer to a question that is empty where the store disagrees with a tree. A doubt is settled with this snapshot's log. */
+    /**
+     * Checks a read against one of the token's hash trees, and returns its result. It first uses the cached root of the
+     * tree. On a mismatch, it gets the root from this snapshot's audit log, and a second mismatch is tampering. A tree
+     * with missing pages is repaired.
+     *
+     * @param question returns the result for a confirmed state, or empty if the store disagrees with the tree
+     */
     private <T> T settled(UUID token, Tree tree, String what, Function<Confirmed, Optional<T>> question) {
         try {
             return question.apply(assumed(token))
@@ -126,7 +145,11 @@ class CheckedReader extends ForwardingReader {
         return value;
     }
 
-    /** For the entries that are compared with the log itself. A reader's cache must not take a missing book for no policy. */
+    /**
+     * Checks an entry that is compared directly with the audit log, and not with a hash tree. If the book differs from
+     * the cached one, it is confirmed again, so that no reader takes a missing book to mean that the token has no
+     * policy.
+     */
     void checkRecorded(UUID token, String name, Optional<byte[]> value) {
         if (name.equals(Ledger.BOOK_ENTRY)
                 && !Arrays.equals(value.orElse(new byte[0]), assumed(token).book())) {

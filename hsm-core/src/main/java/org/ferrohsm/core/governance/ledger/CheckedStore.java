@@ -17,7 +17,7 @@ import org.ferrohsm.store.api.StoreWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store as the token model sees it: what it says of a token has been compared with the log. Services read and write through
+ * The store layer that checks a token's rows against the audit log as they are read. Services read and write through
  * it, by way of {@link Transactions}, so a new kind of entry needs no check of its own (ADR 79).
  */
 public final class CheckedStore extends StoreLayer implements Transactions.Checked {
@@ -27,7 +27,8 @@ public final class CheckedStore extends StoreLayer implements Transactions.Check
     private final LayeredStore layered;
     private final Map<UUID, Remembered> remembered = new ConcurrentHashMap<>();
 
-    // Not static: a thread may be in a transaction of one store and read another.
+    // The current thread's transaction. It is not static, because a thread may read one store while it is in a
+    // transaction of another.
     @SuppressWarnings("ThreadLocalUsage")
     private final ThreadLocal<@Nullable CheckedReader> transaction = new ThreadLocal<>();
 
@@ -37,7 +38,10 @@ public final class CheckedStore extends StoreLayer implements Transactions.Check
         this.coverage = coverage;
     }
 
-    /** What was confirmed at this revision of the store, so that reads need not ask the log each time. */
+    /**
+     * Returns the token's cached state if it was confirmed at this revision of the store, and otherwise null. The cache
+     * spares most reads a look at the audit log.
+     */
     @Nullable
     Confirmed recall(UUID token, long revision) {
         Remembered known = remembered.get(token);
@@ -67,7 +71,7 @@ public final class CheckedStore extends StoreLayer implements Transactions.Check
         try {
             return isLookup ? raw.lookup(checked) : raw.read(checked);
         } catch (CheckedReader.NeedsRepair e) {
-            // A writer builds the missing pages as it goes.
+            // Repeat the work in a write transaction, which rebuilds the missing pages of the hash tree.
             return write(work);
         }
     }
@@ -94,7 +98,7 @@ public final class CheckedStore extends StoreLayer implements Transactions.Check
         try {
             return work.apply(tx);
         } finally {
-            // After remove(), the next get() would allocate.
+            // This sets null instead of calling remove(), after which the next get() would allocate.
             transaction.set(null);
         }
     }

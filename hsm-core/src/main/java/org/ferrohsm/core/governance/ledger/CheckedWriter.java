@@ -20,16 +20,24 @@ import org.ferrohsm.store.api.TokenRow;
 import org.ferrohsm.store.entry.EntryKind;
 
 /**
- * The writes of one transaction of a {@link CheckedStore}. The trees of a covered token follow what is written, never what is read
- * back, which the store could have changed meanwhile.
+ * A write transaction of a {@link CheckedStore}. It keeps the hash trees of tokens with a version 2 policy up to date.
+ * It updates them from the values that are written, and never from values that are read back, which the database could
+ * have changed meanwhile.
  */
 final class CheckedWriter extends CheckedReader implements StoreWriter {
     private final StoreWriter raw;
 
-    /** The digest of each covered token's entries when the transaction began. {@link #confirmed} has the present one. */
+    /**
+     * For each token with an entry tree, the tree's digest when the transaction began. {@link #confirmed} has the
+     * current digest.
+     */
     private final Map<UUID, byte[]> recorded = new LinkedHashMap<>();
 
-    /** The objects that are not yet in their token's listing, because the state root follows a row only after it was written. */
+    /**
+     * The changed objects that are not yet in their token's object listing; an empty value means a deletion. The
+     * listing is updated later, because it is bound to the state root, which is updated only after the row has been
+     * written.
+     */
     private final Map<UUID, Map<UUID, Optional<ObjectRow>>> unlisted = new LinkedHashMap<>();
 
     private final Set<UUID> newPolicies = new HashSet<>();
@@ -45,7 +53,10 @@ final class CheckedWriter extends CheckedReader implements StoreWriter {
         return exact(token);
     }
 
-    /** Nothing is remembered for other transactions, because this one may be undone. */
+    /**
+     * Returns the token's state as the audit log confirms it in this transaction. It is not cached for other
+     * transactions, because this one may be rolled back.
+     */
     @Override
     Confirmed exact(UUID token) {
         Confirmed known = confirmed.get(token);
@@ -60,7 +71,7 @@ final class CheckedWriter extends CheckedReader implements StoreWriter {
         return known;
     }
 
-    /** The ledger checks the book that it reads. */
+    /** Checks the state root against the audit log when it is read. The {@link Ledger} checks the book itself. */
     @Override
     void checkRecorded(UUID token, String name, Optional<byte[]> value) {
         if (name.equals(StateRoot.ENTRY)) {
@@ -68,7 +79,10 @@ final class CheckedWriter extends CheckedReader implements StoreWriter {
         }
     }
 
-    /** A change records the state root that it finds, and would so make an older one that was put back the true one. */
+    /**
+     * Checks once per transaction that the token's stored state root is the one in the audit log. A change records the
+     * state root that it finds, so without this check it would make a rolled-back state root the valid one.
+     */
     private void checkState(UUID token) {
         if (!checkedStates.contains(token) && exact(token).knowsObjects()) {
             coverage.requireObjects(unchecked, token, exact(token).objects());
@@ -105,7 +119,10 @@ final class CheckedWriter extends CheckedReader implements StoreWriter {
         }
     }
 
-    /** Records the new state of the tokens that this transaction has changed. */
+    /**
+     * Completes the transaction before its commit. It updates the object listings, records each changed entry digest in
+     * the book and the audit log, and builds the hash trees of tokens whose new policy has version 2.
+     */
     void finish() {
         List.copyOf(unlisted.keySet()).forEach(this::list);
         recorded.forEach((token, before) -> {
@@ -118,7 +135,10 @@ final class CheckedWriter extends CheckedReader implements StoreWriter {
         newPolicies.stream().filter(token -> !exact(token).isCovered()).forEach(token -> coverage.begin(raw, token));
     }
 
-    /** To be called before the entry is written, while the tree can still be built again from the entries. */
+    /**
+     * Updates the token's entry tree for an entry's new value, if the token has such a tree. Call it before the entry
+     * is written, while a broken tree can still be rebuilt from the unchanged entries.
+     */
     private void cover(UUID token, String name, Optional<byte[]> value) {
         Confirmed before = exact(token);
         byte[] digest = before.entries();
@@ -205,7 +225,10 @@ final class CheckedWriter extends CheckedReader implements StoreWriter {
         raw.updateObject(row);
     }
 
-    /** It only puts back what the listing has. */
+    /**
+     * Rewrites an object's row without updating the object listing. A rewrite only repairs the row's index columns, to
+     * the values that the listing already has.
+     */
     @Override
     public void rewriteObject(ObjectRow row) {
         raw.rewriteObject(row);
@@ -220,7 +243,7 @@ final class CheckedWriter extends CheckedReader implements StoreWriter {
     @Override
     public void deleteObjects(UUID token) {
         if (exact(token).isCovered()) {
-            // Without its entry, the listing is built again.
+            // Discarding the listing makes the next update rebuild it.
             coverage.objects.discard(raw, token);
             unlisted.put(token, new LinkedHashMap<>());
         }

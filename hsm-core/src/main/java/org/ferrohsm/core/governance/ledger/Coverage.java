@@ -34,14 +34,16 @@ import org.ferrohsm.store.api.TokenRow;
 import org.ferrohsm.store.entry.EntryKind;
 
 /**
- * The state that covers all rows of a token that decide, once its policy has version 2 (ADR 79). The book has the digest of the
- * entries, and the log says which book is the last. {@link CheckedStore} applies it to every transaction.
+ * Protects a token's rows against removal and rollback, once its policy has version 2 (ADR 79). Such a token is
+ * "covered": its governance book has the digest of the entries on which decisions depend, and the audit log says which
+ * book is current. {@link CheckedStore} applies this to every transaction. Backups, restores and salvages also use this
+ * class to verify whole tokens.
  *
- * <p>The transactions that it is given are those of the store itself, unchecked.
+ * <p>Its methods take transactions of the underlying, unchecked store.
  */
 public final class Coverage implements TokenStates {
 
-    /** The entry whose change can bring a token under this state. */
+    /** The name of the policy's entry. Writing a policy of version 2 there makes the token covered. */
     static final String POLICY_ENTRY = EntryKind.POLICY.entryName();
 
     final Ledger ledger;
@@ -67,10 +69,10 @@ public final class Coverage implements TokenStates {
     }
 
     /**
-     * Reads all that a restore needs to give a token that works.
+     * Verifies every row that a restore needs to produce a working token.
      *
-     * @return how many objects it has
-     * @throws HsmException DEVICE_ERROR if a backup of it must not replace an earlier one
+     * @return the number of the token's objects
+     * @throws HsmException DEVICE_ERROR if the token is damaged, so that a backup of it must not replace an earlier one
      */
     public long requireRestorable(StoreReader tx, UUID token) {
         verify(tx, token);
@@ -84,9 +86,9 @@ public final class Coverage implements TokenStates {
     }
 
     /**
-     * Compares a token's book with the log, and reads every row that the book stands for.
+     * Checks a token's governance book against the audit log, and verifies every row whose digest the book has.
      *
-     * @throws HsmException DEVICE_ERROR if one has been changed, removed or put back
+     * @throws HsmException DEVICE_ERROR if a row has been changed, removed or rolled back
      */
     public void verify(StoreReader tx, UUID token) {
         Confirmed confirmed = ledger.confirm(tx, token);
@@ -97,7 +99,7 @@ public final class Coverage implements TokenStates {
         }
     }
 
-    /** Fails if the log records a token that has no row. */
+    /** Fails if the audit log records a token whose row is missing from the store. */
     public void requireTokens(StoreReader tx) {
         for (UUID token : ledger.tail().tokens(tx)) {
             if (tx.token(token).isEmpty()) {
@@ -106,7 +108,10 @@ public final class Coverage implements TokenStates {
         }
     }
 
-    /** A verifier reports a damaged log by itself, so that is not held against the token. */
+    /**
+     * Verifies a token and returns its state root. If the audit log is damaged, the verification is skipped: the log's
+     * verifier reports that damage itself, and it must not appear as damage of the token.
+     */
     @Override
     public byte[] current(StoreReader reader, UUID token) {
         if (ledger.tail().isSound(reader)) {
@@ -115,7 +120,10 @@ public final class Coverage implements TokenStates {
         return stateRoot.current(reader, token);
     }
 
-    /** Takes up the entries of a restored token again, since the restore has changed some. The backup vouches for them. */
+    /**
+     * Rebuilds the entry tree of a restored token and records its digest, because the restore has changed some entries.
+     * The entries are trusted because the backup was authenticated.
+     */
     public void restored(StoreWriter tx, UUID token) {
         if (ledger.confirm(tx, token).isCovered()) {
             cover(tx, token);
@@ -123,10 +131,11 @@ public final class Coverage implements TokenStates {
     }
 
     /**
-     * Reads every row of a token that is being restored, before a new log records it.
+     * Compares every row of a token that is being restored with the old audit log, before the new log records the
+     * token.
      *
-     * @param logged what the old log said last
-     * @return the part that is not as recorded
+     * @param logged the token's last state in the old log
+     * @return a phrase that names the part which differs; empty if everything matches
      * @throws HsmException DEVICE_ERROR if a row is damaged
      */
     public Optional<String> compare(StoreReader tx, TokenRow row, TokenSummary logged) {
@@ -144,8 +153,8 @@ public final class Coverage implements TokenStates {
     }
 
     /**
-     * Removes the entries of a restored chain that the recorded tree lacks. A chain still has an entry that the store has lost before
-     * it was covered, since no increment tells of that.
+     * Removes the entries of a restored token that its recorded entry tree does not contain. A backup chain can still
+     * have an entry that the store lost before the token was covered, because no increment reports such a loss.
      */
     public void removeUncovered(StoreWriter tx, UUID token) {
         try {
@@ -172,11 +181,13 @@ public final class Coverage implements TokenStates {
     }
 
     /**
-     * Takes a token's rows as they are, before a new log records them, and says what was not as recorded.
+     * Accepts a token's rows as they are for {@code store salvage}, before the new audit log records the token. It
+     * leaves out damaged objects, and returns a sentence for each difference from the recorded state.
      *
-     * @param change the last change to its governance that is left in the old log
-     * @param logged the last state root that is left there
-     * @throws HsmException DEVICE_ERROR if its book is missing or older, which would free its keys from their rules
+     * @param change the number of the last governance change that remains in the old log
+     * @param logged the last state root that remains in the old log
+     * @throws HsmException DEVICE_ERROR if the token's book is missing or older than that change, because accepting it
+     *     would free the keys from their rules
      */
     public List<String> salvage(StoreWriter tx, UUID token, long change, Optional<byte[]> logged) {
         List<String> names = tx.entryNames(token);
@@ -208,14 +219,17 @@ public final class Coverage implements TokenStates {
         }
         book.filter(each -> hasOtherEntries(tx, token, each))
                 .ifPresent(each -> parts.add("the PINs, logins or key records were not as recorded"));
-        // Nothing tells any more whether the policy has protected them, so their names stay reserved.
+        // The names of lost objects stay reserved, because it is no longer known whether the policy protected them.
         KeyRecords records = new KeyRecords(root, random);
         lost.forEach(object -> records.put(
                 tx, token, KeyRecords.By.LOST_ROW, KeyRecords.lostRow(object.columns()), AttributeSet.EMPTY));
         return parts;
     }
 
-    /** The listed objects whose rows are damaged or gone. Empty if the token has no listing, since only a login could tell then. */
+    /**
+     * Returns the objects in the token's listing whose rows are damaged or missing. Returns empty if the token has no
+     * usable listing, since only a login could then reveal the damage.
+     */
     private Optional<List<ListedObject>> lostObjects(StoreReader tx, UUID token, byte[] state) {
         try {
             return Optional.of(objects.find(tx, token, state, Map.of(), 0, Integer.MAX_VALUE).orElseThrow().stream()
@@ -229,14 +243,18 @@ public final class Coverage implements TokenStates {
         }
     }
 
-    /** Begins to cover a token if the policy that the transaction has stored asks for that. */
+    /**
+     * Makes a token covered if the policy that this transaction has stored has version 2. It builds both hash trees,
+     * marks the token's row and records the digest of the entries.
+     */
     void begin(StoreWriter tx, UUID token) {
         boolean isDue = ledger.read(tx, token)
                 .flatMap(state -> state.row(tx, state.policy()))
                 .filter(text -> PolicyReader.read(text).administersEverything())
                 .isPresent();
         if (isDue) {
-            // The log vouches for them as they are now, so the next increment must have any that was changed outside.
+            // Rewrite the entries so that the next increment contains them. The audit log now vouches for their present
+            // values, even if they were changed directly in the database.
             coveredNames(tx, token)
                     .forEach(name ->
                             tx.putEntry(token, name, tx.entry(token, name).orElseThrow()));
@@ -250,19 +268,22 @@ public final class Coverage implements TokenStates {
         record(tx, token, entries.build(tx, token, EntryTree.items(tx, token, tx.entryNames(token))));
     }
 
-    /** The row in the form that release 1.0.0 refuses, whose writes would not keep this state. */
+    /**
+     * Returns the token's row with a mark that makes release 1.0.0 refuse the token. That release would not update the
+     * hash trees when it writes.
+     */
     TokenRow marked(TokenRow row) {
         return TokenDescription.markCovered(row, root, random);
     }
 
-    /** Puts the digest of the entries into the book, with a record of that. */
+    /** Saves the digest of the token's entries in its governance book, with an ENTRY_STATE record in the audit log. */
     void record(StoreWriter tx, UUID token, byte[] digest) {
         GovernanceState state = ledger.read(tx, token).orElseThrow();
         state.put(tx, EntryKind.ENTRY_DIGEST.in(token), new byte[0], digest);
         ledger.save(tx, state, List.of(AuditEvent.of(AuditAction.ENTRY_STATE)));
     }
 
-    /** Writes the pages of the entries' tree again, if the entries themselves are right. */
+    /** Rebuilds the pages of the token's entry tree. Fails if the entries do not match the confirmed digest. */
     void repairEntries(StoreWriter tx, UUID token, Confirmed confirmed) {
         entries.build(tx, token, verifiedItems(tx, token, tx.entryNames(token), confirmed));
     }
@@ -281,7 +302,10 @@ public final class Coverage implements TokenStates {
         }
     }
 
-    /** It is a failure of the store, so that no caller passes over the row as it would over one damaged object. */
+    /**
+     * Returns the error for a row that does not match the audit log. It is reported as a failure of the whole store, so
+     * that no caller skips the row as it would skip a single damaged object.
+     */
     static HsmException tampered(UUID token, String what) {
         return Transactions.fault(new StoreException(
                 StoreException.Kind.DAMAGED,

@@ -18,9 +18,12 @@ import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
 import org.ferrohsm.store.entry.EntryKind;
 
-/** A hash tree of a token's own row and of its entries that {@linkplain EntryKind#isCovered are covered} (docs/spec/seal.md). */
+/**
+ * The hash tree over a token's own row and its {@linkplain EntryKind#isCovered covered entries}, which are those on
+ * which decisions depend (docs/spec/seal.md). Its pages are stored as entries too.
+ */
 final class EntryTree {
-    /** Stands for the token's own row. No entry has this name. */
+    /** The name under which the tree has the token's own row. No entry has this name. */
     static final String TOKEN_ROW = "";
 
     private static final byte[] NOTHING = new byte[0];
@@ -28,15 +31,19 @@ final class EntryTree {
     private final HashTree tree = HashTree.remembering(EntryKind.ENTRY_PAGE);
 
     /**
-     * Whether an entry is as the tree with this digest has it, or is missing in both.
+     * Whether the tree with this digest has this value for an entry. An empty value matches if the tree lacks the
+     * entry.
      *
-     * @throws HashTree.Broken if the tree has to be built again
+     * @throws HashTree.Broken if the tree has to be rebuilt
      */
     boolean has(StoreReader tx, UUID token, byte[] digest, String name, Optional<byte[]> value) {
         return Arrays.equals(tree.get(tx, token, digest, key(name)).orElse(NOTHING), item(name, value));
     }
 
-    /** Takes up an entry's new value, and returns the digest. A value that covers the same writes nothing. */
+    /**
+     * Sets or removes an entry's value in the tree, and returns the new digest. It writes nothing if the entry's hash
+     * stays the same, as it does when only a counter of wrong PINs changes.
+     */
     byte[] put(StoreWriter tx, UUID token, byte[] digest, String name, Optional<byte[]> value) {
         if (has(tx, token, digest, name, value)) {
             return digest;
@@ -46,7 +53,10 @@ final class EntryTree {
         return tree.put(tx, token, digest, items);
     }
 
-    /** The items of all that the store has. */
+    /**
+     * Reads the token's row and the covered entries among {@code names}, and returns their keys and hashes for the
+     * tree.
+     */
     static SortedMap<byte[], byte[]> items(StoreReader tx, UUID token, List<String> names) {
         SortedMap<byte[], byte[]> items = HashTree.values();
         items.put(key(TOKEN_ROW), item(TOKEN_ROW, stored(tx, token, TOKEN_ROW)));
@@ -56,12 +66,15 @@ final class EntryTree {
         return items;
     }
 
-    /** The digest of a tree with these items. It needs no page, so lost pages do not hide whether the entries are right. */
+    /**
+     * Computes the digest of a tree with these items. It reads no stored page, so the entries can be verified even if
+     * pages are lost.
+     */
     byte[] digestOf(SortedMap<byte[], byte[]> items) {
         return tree.digestOf(items);
     }
 
-    /** Replaces all pages, and returns the digest. */
+    /** Replaces the stored tree with one that has these items, and returns its digest. */
     byte[] build(StoreWriter tx, UUID token, SortedMap<byte[], byte[]> items) {
         tree.clear(tx, token);
         return tree.put(tx, token, NOTHING, items);

@@ -26,11 +26,14 @@ import org.ferrohsm.store.entry.StoreEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A token's governance as it stands in one transaction: which rows there are, with the digest of each, so that none can be
- * put back, exchanged, added or taken away alone; and the digest of all that is counted. Good until the transaction ends.
+ * A token's governance book, as one transaction sees it. The book lists the token's governance rows, such as its policy
+ * and its open requests, with the digest of each. It also has the digest of the token's usage counters. So no single
+ * row can be rolled back, replaced, added or removed unnoticed.
+ *
+ * <p>An instance is valid only until its transaction ends.
  */
 public final class GovernanceState {
-    /** Had its counts among the rows. */
+    /** The first stored format of the book, which kept the usage counters among the rows. It is still read. */
     private static final long FIRST_FORMAT = 1;
 
     private static final long FORMAT = 2;
@@ -40,7 +43,10 @@ public final class GovernanceState {
     private final UUID token;
     private final RowSealer sealer;
 
-    /** Kept as they are encoded, so that saving does not sort them. */
+    /**
+     * The digest and hint of each row, by row name. They are kept as CBOR values in the order of their encoding, so
+     * that saving need not sort them.
+     */
     private final SortedMap<CborValue.Key, CborValue> rows;
 
     private final long changes;
@@ -111,7 +117,7 @@ public final class GovernanceState {
         return CborWriter.encode(fields.dictionary());
     }
 
-    /** A copy for a new transaction, at the present time. */
+    /** Returns a copy for a new transaction, with its time advanced to the present. */
     GovernanceState reopened(GovernanceTime clock) {
         GovernanceState copy =
                 new GovernanceState(token, sealer, new TreeMap<>(rows), changes, recorded, clock.now(time), counts);
@@ -119,12 +125,14 @@ public final class GovernanceState {
         return copy;
     }
 
-    /** A copy with one more change, whose last audit record has this number. */
+    /**
+     * Returns a copy that counts one more change. {@code recordedAt} is the number of that change's last audit record.
+     */
     GovernanceState changed(long recordedAt) {
         return new GovernanceState(token, sealer, new TreeMap<>(rows), changes + 1, recordedAt, time, counts);
     }
 
-    /** A copy of these rows as the beginning of another log's history. */
+    /** Returns a copy whose count of changes is 0, for a restored token that begins again in a new audit log. */
     GovernanceState renumbered() {
         return new GovernanceState(token, sealer, rows, 0, 0, time, counts);
     }
@@ -133,33 +141,36 @@ public final class GovernanceState {
         return token;
     }
 
-    /** Milliseconds since 1970-01-01T00:00Z, which no step of the clock has turned back. */
+    /**
+     * Returns the governance time in milliseconds since 1970-01-01T00:00Z. Setting the system clock back does not turn
+     * it back.
+     */
     public long now() {
         return time.millis();
     }
 
-    /** The moment of which {@link #now} is the time of day. */
+    /** Returns {@link #now} together with the reading of the monotonic clock at that moment. */
     public GovernanceTime.Mark moment() {
         return time;
     }
 
-    /** By how many milliseconds {@link #now} is ahead of the clock. */
+    /** Returns by how many milliseconds {@link #now} is ahead of the system clock, or 0 if it is not. */
     public long ahead() {
         return ahead;
     }
 
-    /** What the clock shows, or {@link #now} if that is earlier. */
+    /** Returns the time of the system clock, or {@link #now} if that is earlier. */
     public long byClock() {
         return now() - ahead;
     }
 
-    /** Gives up what the time is ahead. This is the only way in which it goes back. */
+    /** Sets the governance time back to the system clock, if it is ahead. Nothing else turns it back. */
     public void takeTimeOfClock() {
         time = time.notAfter(byClock());
         ahead = 0;
     }
 
-    /** How often governance has changed. */
+    /** Returns the number of changes to this token's governance that the current audit log has recorded. */
     long changes() {
         return changes;
     }
@@ -169,27 +180,30 @@ public final class GovernanceState {
         return recorded;
     }
 
-    /** The entry with the text of the policy. */
+    /** Returns the entry that contains the text of the policy. */
     public StoreEntry<byte[]> policy() {
         return entry(EntryKind.POLICY).as(EntryCodec.EXACT_TEXT);
     }
 
-    /** One of this token's entries. {@code ids} stand for the stars in its name. */
+    /** Returns one of this token's entries. {@code ids} replace the asterisks in the kind's name pattern. */
     public StoreEntry<byte[]> entry(EntryKind kind, Object... ids) {
         return kind.in(token, ids);
     }
 
     /**
-     * A row of the book, empty if the book has none with that name.
+     * Reads a governance row and checks it against its digest. Returns empty if the book does not list the row.
      *
-     * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR if it is gone or is not as it was written
+     * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR if the row is missing from the store or has been
+     *     changed
      */
     public <T> Optional<T> row(StoreReader tx, StoreEntry<T> entry) {
         String name = RowSealer.rowName(entry.name());
         return Optional.ofNullable(mark(name)).flatMap(mark -> entry.open(verified(tx, name, mark), sealer));
     }
 
-    /** Reads every row of the book, also those that only a later release knows. It fails as {@link #row} does. */
+    /**
+     * Checks every row that the book lists, including kinds that only a later release knows. Fails like {@link #row}.
+     */
     public void verify(StoreReader tx) {
         forEachMark("", (name, mark) -> sealer.open(token, name, verified(tx, name, mark)));
     }
@@ -210,7 +224,10 @@ public final class GovernanceState {
         return sealed;
     }
 
-    /** The hint of a row, empty if there is no such row. */
+    /**
+     * Returns a row's hint: the few bytes that the book keeps beside the digest, so that a row can be found without
+     * reading it. Returns empty if the book does not list the row.
+     */
     public Optional<byte[]> hint(StoreEntry<?> entry) {
         return Optional.ofNullable(mark(RowSealer.rowName(entry.name()))).map(GovernanceState::hintIn);
     }
@@ -223,14 +240,17 @@ public final class GovernanceState {
         return rows.get(new CborValue.Text(name)) instanceof CborValue.Bytes mark ? mark.value() : null;
     }
 
-    /** Visits the id and the digest of each row of a kind. No other row has that digest, in any token. */
+    /** Visits the id and the digest of each row of a kind. Each digest is unique among the rows of all tokens. */
     public void forEachDigest(EntryKind kind, BiConsumer<String, ByteBuffer> visitor) {
         forEachMark(
                 RowSealer.rowName(kind.entryName("")),
                 (id, mark) -> visitor.accept(id, ByteBuffer.wrap(mark, 0, DIGEST)));
     }
 
-    /** The rows of a kind: their hints, by the ids that stand for the star in their names. It is a copy. */
+    /**
+     * Returns a new map with the hint of each row of a kind. Its keys are the ids that replace the asterisk in the
+     * kind's name pattern.
+     */
     public SortedMap<String, byte[]> hints(EntryKind kind) {
         SortedMap<String, byte[]> hints = new TreeMap<>();
         forEachMark(RowSealer.rowName(kind.entryName("")), (id, mark) -> hints.put(id, hintIn(mark)));
@@ -247,9 +267,9 @@ public final class GovernanceState {
     }
 
     /**
-     * Puts or replaces a row of the book.
+     * Writes a governance row, and puts its digest into the book.
      *
-     * @param hint short bytes to find it by
+     * @param hint a few bytes that the book keeps beside the digest, so that the row can be found without reading it
      */
     public <T> void put(StoreWriter tx, StoreEntry<T> entry, T content, byte[] hint) {
         byte[] mark = Arrays.copyOf(HostJce.sha256().digest(entry.put(tx, sealer, content)), DIGEST + hint.length);
@@ -257,7 +277,9 @@ public final class GovernanceState {
         rows.put(key(entry), new CborValue.Bytes(mark));
     }
 
-    /** Makes a row of the book what it is in the book of another history, which may lack it. */
+    /**
+     * Copies a governance row from the book of another history of the store, or removes the row if that book lacks it.
+     */
     public void take(StoreWriter tx, String entry, GovernanceState other, StoreReader otherRows) {
         String name = RowSealer.rowName(entry);
         byte[] mark = other.mark(name);
@@ -270,7 +292,7 @@ public final class GovernanceState {
         }
     }
 
-    /** Takes a row away; nothing happens if there is none. */
+    /** Removes a row from the book and the store. Does nothing if the book does not list it. */
     public void remove(StoreWriter tx, StoreEntry<?> entry) {
         if (rows.remove(key(entry)) != null) {
             entry.remove(tx);
@@ -281,33 +303,42 @@ public final class GovernanceState {
         return new CborValue.Text(RowSealer.rowName(entry.name()));
     }
 
-    /** What stands for a key's value in the names of counts. */
+    /**
+     * Returns the name under which a key's uses are counted. Copies of a secret or private key share it, and it does
+     * not reveal the key.
+     */
     public String valueOf(HsmObject key) {
         return sealer.valueOf(token, key);
     }
 
-    /** A count by its name of {@link HashTree#NAME} bytes, empty if there is none. */
+    /** Returns the usage counter with this name, which has {@link HashTree#NAME} bytes; empty if there is none. */
     public Optional<byte[]> count(StoreReader tx, byte[] name) {
         return COUNTS.get(tx, token, counts, name);
     }
 
-    /** All counts by their names. */
+    /** Returns all usage counters, by name. */
     public SortedMap<byte[], byte[]> counts(StoreReader tx) {
         return COUNTS.all(tx, token, counts);
     }
 
-    /** Puts or replaces counts. */
+    /** Adds or replaces usage counters. */
     public void count(StoreWriter tx, SortedMap<byte[], byte[]> changed) {
         counts = COUNTS.put(tx, token, counts, changed);
     }
 
-    /** Puts a row's last version, which nothing depends on any more. */
+    /**
+     * Writes the final version of a row, such as a request that has ended, and removes its digest from the book. The
+     * entry stays in the store, but no decision depends on it any more.
+     */
     public <T> void retire(StoreWriter tx, StoreEntry<T> entry, T content) {
         entry.put(tx, sealer, content);
         rows.remove(key(entry));
     }
 
-    /** Puts an entry that is sealed like a row, but is not in the book. Its kind says what else protects it. */
+    /**
+     * Writes an entry that is sealed like a governance row, but is not listed in the book. Its {@link EntryKind} says
+     * what else protects it.
+     */
     public <T> void putBeside(StoreWriter tx, StoreEntry<T> entry, T content) {
         if (entry.kind().trust() == EntryKind.Trust.IN_BOOK) {
             throw new IllegalArgumentException(entry.kind() + " is declared to be in the book");
@@ -315,7 +346,10 @@ public final class GovernanceState {
         entry.put(tx, sealer, content);
     }
 
-    /** An entry of {@link #putBeside} or {@link #retire}, empty if there is none. Nothing here shows that it is the last one. */
+    /**
+     * Reads an entry that {@link #putBeside} or {@link #retire} wrote; empty if there is none. This method does not
+     * detect an older version that was put back.
+     */
     public <T> Optional<T> beside(StoreReader tx, StoreEntry<T> entry) {
         return entry.get(tx, sealer);
     }

@@ -26,12 +26,13 @@ import org.ferrohsm.store.entry.EntryKind;
 import org.ferrohsm.store.entry.StoreEntry;
 
 /**
- * The storage of tokens' governance. Each change is numbered, and its number goes into the audit record of the same transaction. An
- * earlier state that is put back is noticed, because the log has a later number.
+ * Loads and saves the governance book of each token, and detects rollbacks. Each change of a book gets a number, which
+ * goes into an audit record of the same transaction. If an older book is put back, the audit log has a higher number
+ * than the book.
  */
 public final class Ledger {
 
-    /** The detail of an audit record that holds the change's number. */
+    /** The name of the detail in an audit record that contains the change's number. */
     public static final String CHANGE = TokenSummary.CHANGE;
 
     static final String BOOK_ENTRY = EntryKind.BOOK.entryName();
@@ -46,7 +47,7 @@ public final class Ledger {
     private final StateRoot stateRoot;
     private final AuditTail tail;
 
-    /** Each token's last book. Decoding one with a thousand open requests takes milliseconds. */
+    /** A cache of each token's last decoded book. Decoding one with a thousand open requests takes milliseconds. */
     private final Map<UUID, Decoded> decoded = new ConcurrentHashMap<>();
 
     private record Decoded(byte[] row, GovernanceState state) {}
@@ -60,10 +61,10 @@ public final class Ledger {
     }
 
     /**
-     * The book of a token, empty if it has none.
+     * Reads a token's governance book and checks it against the audit log. Returns empty if the token has none.
      *
-     * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR if it is not as it was written, is not the last one, or is missing
-     *     although the log records it
+     * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR if the book has been changed, is not the latest, or is
+     *     missing although the log records it
      */
     public Optional<GovernanceState> read(StoreReader tx, UUID token) {
         Optional<Decoded> book = stored(tx, token);
@@ -71,7 +72,10 @@ public final class Ledger {
         return book.map(known -> known.state.reopened(time));
     }
 
-    /** Like {@link #read}, for what a {@link CheckedStore} has to know. */
+    /**
+     * Checks a token's book as {@link #read} does, and returns the digests with which a {@link CheckedStore} checks
+     * rows.
+     */
     Confirmed confirm(StoreReader tx, UUID token) {
         Optional<Decoded> book = stored(tx, token);
         return new Confirmed(
@@ -81,12 +85,12 @@ public final class Ledger {
                 logged(tx, token, book).stateRoot());
     }
 
-    /** The tokens that have a book, by what the log says. */
+    /** Returns the tokens that have a governance book according to the audit log. */
     Set<UUID> governed(StoreReader tx) {
         return tail.governed(tx);
     }
 
-    /** What reads the log for this ledger. Sharing it saves reading each record again. */
+    /** Returns this ledger's reader of the audit log. Other classes share it, so that each record is read only once. */
     public AuditTail tail() {
         return tail;
     }
@@ -117,19 +121,19 @@ public final class Ledger {
     }
 
     /**
-     * The book of a token that has been restored from a backup, empty if it had none: its history was in another log, and
-     * begins anew in this one.
+     * Reads the book of a token that has been restored from a backup; empty if it had none. The book is not checked
+     * against the audit log, and its count of changes restarts at 0, because a restore begins a new log.
      */
     public Optional<GovernanceState> restored(StoreReader tx, UUID token) {
         return unconfirmed(tx, token).map(GovernanceState::renumbered);
     }
 
-    /** The book of a token, not compared with the log. */
+    /** Reads a token's governance book without checking it against the audit log. */
     Optional<GovernanceState> unconfirmed(StoreReader tx, UUID token) {
         return stored(tx, token).map(known -> known.state.reopened(time));
     }
 
-    /** Writes such a book back, before a new log records it. */
+    /** Writes a book from {@link #unconfirmed} back without an audit record, before a new audit log records it. */
     void putUnconfirmed(StoreWriter tx, GovernanceState state) {
         book(state.token()).put(tx, sealer, state);
     }
@@ -156,21 +160,21 @@ public final class Ledger {
     }
 
     /**
-     * The book of a token, a new one if it has never had one.
+     * Reads a token's governance book like {@link #read}, or returns an empty book if the token has never had one.
      *
-     * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR if it is not as it was written, or has been taken away
+     * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR if the book has been changed, rolled back or removed
      */
     public GovernanceState readOrBegin(StoreReader tx, UUID token) {
         return read(tx, token).orElseGet(() -> GovernanceState.empty(token, sealer, time));
     }
 
-    /** Saves a book that has been changed, with the records of that. */
+    /** Saves a changed book, and appends the audit records of the change. The last record gets the change's number. */
     public void save(StoreWriter tx, GovernanceState state, List<AuditEvent.Builder> events) {
         List<AuditEvent> records = new ArrayList<>();
         for (int i = 0; i < events.size(); i++) {
             AuditEvent.Builder event = events.get(i).token(state.token());
             if (i == events.size() - 1) {
-                // Ties the change to the objects that the token has at this moment.
+                // The state root ties the change to the objects that the token has at this moment.
                 event.detail(CHANGE, state.changes() + 1).stateRoot(stateRoot.current(tx, state.token()));
             }
             records.add(event.build());

@@ -15,8 +15,9 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.entry.EntryKind;
 
 /**
- * A transaction that reads the book, the state root and the end of the log only once. That saves queries, and what is used is then
- * what was checked.
+ * Wraps a transaction, and caches each token's governance book and state root, the head of the audit log, and the last
+ * page of audit records that was read. That saves queries, and ensures that the value which is used is the one that was
+ * checked.
  */
 final class RepeatedReads extends ForwardingReader {
     private static final Set<String> NAMES = Set.of(Ledger.BOOK_ENTRY, StateRoot.ENTRY, EntryKind.LOG_HEAD.entryName());
@@ -28,7 +29,7 @@ final class RepeatedReads extends ForwardingReader {
         super(raw);
     }
 
-    /** Takes note of what the transaction has written. */
+    /** Updates the cache after the transaction has written or removed an entry. */
     void written(UUID scope, String name, Optional<byte[]> value) {
         if (NAMES.contains(name)) {
             values.computeIfAbsent(name, first -> new HashMap<>()).put(scope, value.map(byte[]::clone));

@@ -19,7 +19,10 @@ import org.ferrohsm.store.entry.EntryKind;
 import org.ferrohsm.store.entry.Sealer;
 import org.ferrohsm.store.entry.StoreEntry;
 
-/** Seals governance rows, each bound to its token and its name, under a key of the token alone. */
+/**
+ * Encrypts and authenticates governance rows. Each token has its own key, derived from the root key, and each row is
+ * bound to its token and its name.
+ */
 public final class RowSealer implements Sealer {
     private static final String PREFIX = "governance/";
 
@@ -31,7 +34,7 @@ public final class RowSealer implements Sealer {
         this.random = random;
     }
 
-    /** What the book calls an entry. */
+    /** Returns the name under which the book lists an entry: the entry's name without {@code governance/}. */
     static String rowName(String entry) {
         return entry.substring(PREFIX.length());
     }
@@ -57,14 +60,20 @@ public final class RowSealer implements Sealer {
         return Optional.of(open(entry.scope(), rowName(entry.name()), stored));
     }
 
-    /** What stands for a key's value in counts; a public key is counted by itself. */
+    /**
+     * Returns the name under which a key's uses are counted. It is derived from the key's value, so that copies share
+     * their counters. A key without secrets is counted by its object id instead, unless it is a shared key.
+     */
     String valueOf(UUID token, HsmObject key) {
         return !key.hasSecrets() && !SharedKey.is(key.attributes())
                 ? key.id().toString()
                 : KeyBindings.valueName(root, token, key);
     }
 
-    /** The content of an entry that is read outside its store. Nothing shows that it is the last one. */
+    /**
+     * Decrypts a governance entry that was read outside its store, for example from a backup. It does not check that
+     * this is the latest version.
+     */
     public static byte[] openEntry(RootKey root, UUID token, String entry, byte[] sealed) {
         return new RowSealer(root, new SecureRandom()).open(token, rowName(entry), sealed);
     }

@@ -24,13 +24,14 @@ import org.ferrohsm.store.entry.EntryKind;
 import org.ferrohsm.store.entry.StoreEntry;
 
 /**
- * Opens the rows of a token that need no PIN, apart from its objects, for {@code doctor}, backups, restores and a salvage. That
- * shows damage under every policy. Only {@link Coverage} shows that a row has been put back.
+ * Checks that a token's rows decrypt, for {@code doctor}, backups, restores and salvages. It reads the rows that need
+ * no PIN, except for objects. This detects damage under any policy, but only {@link Coverage} detects that a row was
+ * rolled back.
  */
 public final class TokenRows {
     private static final String RUNBOOK = "follow docs/runbooks/damaged-store.md";
 
-    /** An entry that does not open, and without which the rest of its token works. */
+    /** An entry that does not decrypt, but that the rest of its token can work without. */
     private record Damaged(EntryKind kind, String name) {}
 
     private final Ledger ledger;
@@ -47,7 +48,7 @@ public final class TokenRows {
         this.records = new KeyRecords(root, random);
     }
 
-    /** Why nobody can log in to a token; empty if its own row and its PINs open. */
+    /** Returns why nobody can log in to a token; empty if its own row and its PIN entry are intact. */
     public Optional<String> whyUnusable(StoreReader tx, TokenRow row) {
         return damage(() -> TokenDescription.open(row, root))
                 .map(why -> "its row has been changed or damaged")
@@ -61,7 +62,10 @@ public final class TokenRows {
         });
     }
 
-    /** Refuses a new store in which no token works. Earlier releases back up unusable tokens, which must not strand the others. */
+    /**
+     * Fails if a restored store has tokens but none of them is usable. One usable token is enough, because earlier
+     * releases backed up unusable tokens, and those must not prevent restoring the others.
+     */
     public void requireAnyUsable(StoreReader tx) {
         List<TokenRow> tokens = tx.tokens();
         if (!tokens.isEmpty()
@@ -71,7 +75,10 @@ public final class TokenRows {
         }
     }
 
-    /** Fails with DEVICE_ERROR for damage that stops only some keys or tasks. It does not stop backups. */
+    /**
+     * Checks a token for damage that affects only some keys or tasks, and fails with DEVICE_ERROR if it finds any. Such
+     * damage does not stop backups.
+     */
     public void requireIntact(StoreReader tx, UUID token) {
         PinRow.checkWithTries(tx, token, root);
         ledger.unconfirmed(tx, token).ifPresent(book -> book.counts(tx));
@@ -83,14 +90,20 @@ public final class TokenRows {
         }
     }
 
-    /** What is damaged among the rows and counts of a token's book. A salvage cannot leave those out, since they restrict keys. */
+    /**
+     * Describes the damage among the rows and usage counters in a token's governance book; empty if there is none. A
+     * salvage cannot leave those out, because they restrict the use of keys.
+     */
     public Optional<String> damageInBook(StoreReader tx, UUID token) {
         return ledger.unconfirmed(tx, token)
                 .flatMap(book -> damage(() -> book.verify(tx))
                         .or(() -> damage(() -> book.counts(tx)).map(why -> "the counts of uses are damaged")));
     }
 
-    /** Replaces or removes the damaged entries that a token can do without, and says what was done to each. */
+    /**
+     * Replaces or removes the damaged entries that a token can do without. Returns a sentence for each that says what
+     * was done.
+     */
     public List<String> mend(StoreWriter tx, UUID token, long now) {
         List<String> done = new ArrayList<>();
         ledger.unconfirmed(tx, token).ifPresent(book -> mend(tx, book, done));
@@ -111,7 +124,11 @@ public final class TokenRows {
         return done;
     }
 
-    /** A salvage ends the open requests and the kept signatures anyway, and the row of the entries' digest has no content. */
+    /**
+     * Repairs the rows of a book that a salvage can do without. It removes damaged requests and all kept signatures,
+     * since a salvage ends both anyway. It also rewrites the row for the digest of the entries, which has no content of
+     * its own.
+     */
     private void mend(StoreWriter tx, GovernanceState book, List<String> done) {
         for (String id : book.hints(EntryKind.REQUEST).keySet()) {
             StoreEntry<byte[]> request = book.entry(EntryKind.REQUEST, id).as(EntryCodec.cbor(raw -> raw, raw -> raw));
