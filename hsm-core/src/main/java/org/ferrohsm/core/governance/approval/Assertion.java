@@ -30,12 +30,12 @@ public record Assertion(byte[] authenticatorData, byte[] clientData) {
     private static final int PRESENT_AND_VERIFIED = 0x05;
     private static final int SYNCED = 0x08;
 
-    /** Why the vote does not count; empty if it does. */
+    /** Checks this assertion as the signature of a vote. Returns why the vote does not count, or empty if it does. */
     Optional<String> objection(Vote vote, Passkey passkey, Engines engines) {
         return objection(challenge(vote), vote.signature(), passkey, engines);
     }
 
-    /** Why this is not the passkey's answer to a challenge; empty if it is. */
+    /** Checks that this assertion is the passkey's answer to a challenge. Returns why it is not, or empty if it is. */
     public Optional<String> objection(byte[] challenge, byte[] signature, Passkey passkey, Engines engines) {
         if (authenticatorData.length < MIN_BYTES || Math.max(authenticatorData.length, clientData.length) > MAX_BYTES) {
             return Optional.of("its assertion is malformed");
@@ -68,8 +68,9 @@ public record Assertion(byte[] authenticatorData, byte[] clientData) {
     }
 
     /**
-     * Adds to a record that a passkey which was enrolled as bound to one device now says that it can be synced. WebAuthn does not
-     * allow that, but password managers do it, and no policy depends on it. The assertion must be valid.
+     * Adds a detail to an audit record if a passkey that was enrolled as bound to one device now reports that it can be
+     * synced. WebAuthn does not allow that change, but password managers make it and no policy depends on it, so it is
+     * only recorded. The assertion must already have been verified.
      */
     public void noteSyncing(byte[] passkey, AuditEvent.Builder event) {
         if ((authenticatorData[FLAGS_AT] & SYNCED) != 0
@@ -78,7 +79,10 @@ public record Assertion(byte[] authenticatorData, byte[] clientData) {
         }
     }
 
-    /** It leaves out the key, because a browser offers one challenge to all passkeys. */
+    /**
+     * Computes the WebAuthn challenge for a vote. It does not cover the voter's key, because a browser offers one
+     * challenge to all passkeys.
+     */
     private static byte[] challenge(Vote vote) {
         byte[] comment = vote.comment().getBytes(StandardCharsets.UTF_8);
         byte[] fields = ByteBuffer.allocate(Subject.HASH + 1 + Long.BYTES + comment.length)

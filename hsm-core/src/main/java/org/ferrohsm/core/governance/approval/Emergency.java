@@ -6,14 +6,17 @@ import org.ferrohsm.core.governance.ledger.GovernanceTime;
 import org.ferrohsm.core.governance.policy.Quorum;
 
 /**
- * The break-glass terms of a request.
+ * The break-glass terms of a request: a second quorum that can approve it after a delay.
  *
- * @param quorum who may agree in place of the request's own quorum
- * @param after milliseconds for which the request must have waited before
- * @param opened when it was opened
+ * @param quorum who may approve instead of the request's regular quorum
+ * @param after the delay in milliseconds, counted from {@code opened}
+ * @param opened when the request was opened
  */
 public record Emergency(Quorum quorum, long after, GovernanceTime.Mark opened) {
-    /** Whether it is time for it, which no step of the clock within a boot brings about. */
+    /**
+     * Whether the delay has passed. Within one boot of the machine it is measured by the monotonic clock, so setting
+     * the wall clock forward does not shorten it.
+     */
     public boolean isOpen(GovernanceTime.Mark now) {
         return now.since(opened) >= after;
     }

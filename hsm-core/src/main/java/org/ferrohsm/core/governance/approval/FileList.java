@@ -21,7 +21,10 @@ import org.ferrohsm.core.admin.SignatureFormat;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 
-/** The files that a request would sign, as the text that its digest covers (docs/spec/signed-files.md). */
+/**
+ * Encodes and parses the list of files that a request asks to sign. The request's data is the digest of this text
+ * (docs/spec/signed-files.md).
+ */
 public final class FileList {
     private static final String PURPOSE = "ferrohsm-approval-files-v1";
     private static final Pattern HEADER =
@@ -33,7 +36,10 @@ public final class FileList {
 
     private FileList() {}
 
-    /** What marks such a request, in place of its mechanism's parameters. */
+    /**
+     * Returns the constant that marks a request as being about a list of files. The request has it instead of the
+     * digest of its mechanism's parameters.
+     */
     public static byte[] parameters() {
         return digest(new byte[0]);
     }
@@ -46,12 +52,15 @@ public final class FileList {
         return Arrays.equals(request.subject().parameters(), parameters());
     }
 
-    /** The encoding, which is equal for any order of the files. */
+    /** Encodes a list without claims. The files are sorted by name, so their order does not affect the result. */
     public static byte[] encode(RequestedFiles list) {
         return encode(list, Map.of());
     }
 
-    /** The same for any format. If the signatures go inside the files, {@code claims} has an entry for each name. */
+    /**
+     * Encodes a list in any signature format. If the signatures are embedded in the files, {@code claims} must have an
+     * entry for each file name.
+     */
     public static byte[] encode(RequestedFiles list, Map<String, FileClaim> claims) {
         int version = list.format().isEmbedded() ? 3 : list.byMu() ? 2 : 1;
         String header = ("ferrohsm-files " + version + " " + list.format() + " " + list.hash() + " "
@@ -69,10 +78,11 @@ public final class FileList {
     }
 
     /**
-     * Reads a request's list.
+     * Parses the list of files that belongs to a request.
      *
-     * @param text what came with the request, from anywhere
-     * @throws HsmException DATA_INVALID unless it is the one that the request is about
+     * @param text the list that came with the request; it is untrusted
+     * @throws HsmException DATA_INVALID if the text does not have the digest in the request, or this release cannot
+     *     read it
      */
     public static RequestedFiles of(Request request, byte[] text) {
         if (!isSubjectOf(request) || !Arrays.equals(request.subject().data(), digest(text))) {
@@ -103,7 +113,10 @@ public final class FileList {
         return list;
     }
 
-    /** The claim for each name in a list that {@link #of} has accepted. Empty unless the signatures go inside the files. */
+    /**
+     * Returns the claims, by file name, of a list that {@link #of} has accepted. The map is empty unless the signatures
+     * are embedded in the files.
+     */
     public static Map<String, FileClaim> claims(byte[] text) {
         Map<String, FileClaim> claims = new HashMap<>();
         new String(text, UTF_8)

@@ -12,9 +12,12 @@ import org.ferrohsm.core.governance.policy.SigningInput;
 import org.ferrohsm.crypto.mechanism.Hash;
 import org.ferrohsm.crypto.primitive.HostJce;
 
-/** Finds the checksum of the file that a signature is of: the digest that the caller brings, or the SHA-256 of its message. */
+/**
+ * Computes the checksum of the file that is being signed, from the input of the signature. If the mechanism takes a
+ * digest, the checksum is that digest. If it takes the message, the checksum is the message's SHA-256.
+ */
 public final class InputChecksum {
-    /** More than any DigestInfo has. */
+    /** The most bytes of input that are buffered. No DigestInfo is that long. */
     private static final int LONGEST = 128;
 
     private final SigningInput kind;
@@ -33,7 +36,10 @@ public final class InputChecksum {
         }
     }
 
-    /** In hexadecimal, once the input is whole. Empty if no checksum of a file says what is signed. */
+    /**
+     * Returns the checksum in hexadecimal; call it after all input has been added. It is empty if no checksum of a file
+     * identifies what is signed.
+     */
     public Optional<String> end() {
         Optional<byte[]> checksum = switch (kind) {
             case MESSAGE -> Optional.of(ofMessage.digest());

@@ -16,25 +16,26 @@ import org.ferrohsm.core.governance.policy.Quorum;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request for approval: everything that approvers agree to. Immutable; what they sign is {@link #digest}.
+ * A request for approval, with everything that approvers agree to. It is immutable, and approvers sign its
+ * {@link #digest}.
  *
- * @param id its name
- * @param nonce 32 random bytes: two requests never have one digest
- * @param subject what is asked for
- * @param label the key's label, for people
- * @param tags the key's policy tags, for people
- * @param description what will be done, where the other fields do not tell; null where they do
- * @param purpose what the program says it is for, which nothing checks; null if it says nothing
- * @param policyVersion the policy in force when it was opened
+ * @param id the request's identifier
+ * @param nonce 32 random bytes, so that no two requests have the same digest
+ * @param subject the exact operation that is asked for
+ * @param label the key's label, for display
+ * @param tags the key's policy tags, for display
+ * @param description what will be done, in words; null if the other fields say it all
+ * @param purpose the purpose that the calling program states, which nothing checks; null if it states none
+ * @param policyVersion the version of the policy that was in force when the request was opened
  * @param policyHash that policy's digest
- * @param quorum who must agree
- * @param opened milliseconds since 1970-01-01T00:00Z, as are the following
- * @param decideBy when it expires without its quorum
- * @param useWithin milliseconds for which it may be used once the quorum has agreed
- * @param uses how often it may be used; 1 unless it is an activation
- * @param emergency the way in an emergency, null if there is none
- * @param caller the process that opened it; null in requests of version 1
- * @param passkeys whether votes by passkey count. They never do for the administration
+ * @param quorum who must approve
+ * @param opened when the request was opened, in milliseconds since 1970-01-01T00:00Z
+ * @param decideBy when the request expires if it has not reached its quorum, in the same unit
+ * @param useWithin for how many milliseconds the approval may be used once the quorum is reached
+ * @param uses how many times the approval may be used; 1 unless the request is an {@linkplain #isActivation activation}
+ * @param emergency the break-glass terms; null if there are none
+ * @param caller the process that opened the request; null in version 1 of the format
+ * @param passkeys whether votes by passkey count. They never count towards the administration quorum
  */
 public record Request(
         UUID id,
@@ -58,28 +59,34 @@ public record Request(
     private static final long WITHOUT_CALLER = 1;
     private static final long WITH_CALLER = 2;
     private static final long WITH_PASSKEYS = 3;
-    /** What a separate quorum of the administration adds to the last two. */
+    /** Is added to format version 2 or 3 if the request also has a separate administration quorum. */
     private static final long WITH_ADMINISTRATION = 2;
 
     /** The newest version of the format that this release reads. */
     public static final long NEWEST_VERSION = WITH_PASSKEYS + WITH_ADMINISTRATION;
 
-    /** Whether it opens a key for a time and not for one operation. */
+    /**
+     * Whether this is an activation: a request that allows several uses of a key with any data for a limited time,
+     * rather than one exact operation.
+     */
     public boolean isActivation() {
         return subject.data() == null;
     }
 
-    /** Whether it asks to look at something that has been done. It allows nothing, and never expires. */
+    /**
+     * Whether this request asks approvers to review something that has already happened. A review authorises nothing,
+     * and a pending one never expires.
+     */
     public boolean isReview() {
         return subject.operation() == GovernedOperation.REVIEW;
     }
 
-    /** What approvers sign. */
+    /** Returns the digest that approvers sign. */
     public byte[] digest() {
         return Digests.of(DIGEST, encode());
     }
 
-    /** The oldest version of the format that can hold it. */
+    /** Returns the oldest version of the format that can represent this request. */
     public long version() {
         return caller == null
                 ? WITHOUT_CALLER
@@ -90,7 +97,7 @@ public record Request(
         return !quorum.administration().isEmpty();
     }
 
-    /** The canonical bytes. */
+    /** Encodes the request as canonical CBOR. */
     public byte[] encode() {
         RecordFields fields = new RecordFields();
         fields.put(1, version());
@@ -125,7 +132,7 @@ public record Request(
         return new CborValue.Dictionary(groups);
     }
 
-    /** What {@link #encode} gave; {@link CborException} if it is something else. */
+    /** Parses the output of {@link #encode}. Throws {@link CborException} for any other input. */
     public static Request decode(byte[] bytes) {
         RecordFields fields = RecordFields.parse(bytes);
         long number = fields.number(1);

@@ -16,14 +16,15 @@ import org.ferrohsm.core.governance.ledger.GovernanceTime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request with what has become of it. Immutable: each event gives the next one.
+ * A request together with its state and its votes. It is immutable: each event returns a new record.
  *
  * @param request what is asked for
- * @param state where it stands
- * @param votes the votes that have been cast, each approver's last one
- * @param usableUntil milliseconds since 1970-01-01T00:00Z; null until it is approved
- * @param usesLeft how often it may still be used
- * @param reason why it ended, null if that needs no saying
+ * @param state the request's current state
+ * @param votes each approver's latest vote, by the approver's name
+ * @param usableUntil when the approval expires, in milliseconds since 1970-01-01T00:00Z; null until the request is
+ *     approved
+ * @param usesLeft how many more times the approval may be used
+ * @param reason why the request ended; null if it is still open or its state says enough
  */
 public record RequestRecord(
         Request request,
@@ -38,23 +39,29 @@ public record RequestRecord(
         votes = Collections.unmodifiableSortedMap(new TreeMap<>(votes));
     }
 
-    /** A new request. */
+    /** Returns the record of a request that has just been opened: pending, and without votes. */
     public static RequestRecord opened(Request request) {
         return new RequestRecord(request, RequestState.PENDING, new TreeMap<>(), null, request.uses(), null);
     }
 
-    /** Whether its time is over. A review waits for its approvers, so that no step of the clock gets rid of one. */
+    /**
+     * Whether the deadline for deciding the request, or for using its approval, has passed. A pending review is never
+     * overdue, so that nobody can get rid of it by setting the clock forward.
+     */
     public boolean isOverdue(long now) {
         return (state == RequestState.PENDING && now >= request.decideBy() && !request.isReview())
                 || (state == RequestState.APPROVED && usableUntil != null && now >= usableUntil);
     }
 
-    /** Whether it is a review that has its votes. Nothing uses such an approval, so that is its end. */
+    /**
+     * Whether this is a review that has reached its quorum. Nothing uses the approval of a review, so the review is
+     * then finished.
+     */
     public boolean isReviewed() {
         return state == RequestState.APPROVED && request.isReview();
     }
 
-    /** Whether the delay of its emergency rule had passed when it was approved. */
+    /** Whether the request's break-glass delay had already passed when the request was approved. */
     public boolean wasApprovedAfterDelay(GovernanceTime.Mark now) {
         Emergency emergency = request.emergency();
         return emergency != null
@@ -63,7 +70,7 @@ public record RequestRecord(
                 && usableUntil - request.useWithin() - request.opened() >= emergency.after();
     }
 
-    /** After a vote; {@code enough} says whether the quorum agrees now. */
+    /** Returns the record after a vote. {@code enough} says whether the quorum is reached with this vote. */
     public RequestRecord voted(String approver, Vote vote, boolean enough, long now) {
         SortedMap<String, Vote> more = new TreeMap<>(votes);
         more.put(approver, vote);
@@ -82,13 +89,13 @@ public record RequestRecord(
         };
     }
 
-    /** After one use. */
+    /** Returns the record after one use of the approval. */
     public RequestRecord used() {
         RequestState next = after(usesLeft > 1 ? RequestState.Event.USE : RequestState.Event.LAST_USE);
         return new RequestRecord(request, next, votes, usableUntil, usesLeft - 1, null);
     }
 
-    /** After its end by something else than a vote or a use. */
+    /** Returns the record after an event other than a vote or a use has ended the request. */
     public RequestRecord ended(RequestState.Event event, String why) {
         return new RequestRecord(request, after(event), votes, usableUntil, usesLeft, why);
     }
@@ -100,7 +107,7 @@ public record RequestRecord(
                         + ": nothing was changed"));
     }
 
-    /** The canonical bytes. */
+    /** Encodes the record as canonical CBOR. */
     public byte[] encode() {
         SortedMap<CborValue.Key, CborValue> cast = new TreeMap<>();
         votes.forEach((name, vote) -> cast.put(new CborValue.Text(name), new CborValue.Bytes(vote.encode())));
@@ -117,7 +124,7 @@ public record RequestRecord(
         return CborWriter.encode(fields.dictionary());
     }
 
-    /** What {@link #encode} gave; {@link CborException} if it is something else. */
+    /** Parses the output of {@link #encode}. Throws {@link CborException} for any other input. */
     public static RequestRecord decode(byte[] bytes) {
         RecordFields fields = RecordFields.parseSealed(bytes);
         if (fields.number(1) != FORMAT) {
@@ -153,7 +160,7 @@ public record RequestRecord(
         return votes;
     }
 
-    /** The names of those who have approved. */
+    /** Returns the names of the approvers whose latest vote is an approval. */
     public List<String> approvedBy() {
         List<String> names = new ArrayList<>();
         votes.forEach((name, vote) -> {

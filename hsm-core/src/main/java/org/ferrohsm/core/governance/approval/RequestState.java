@@ -7,34 +7,37 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The state of a request. Its table has all possible transitions. */
+/** The state of a request. The table in the static initialiser lists every possible transition. */
 public enum RequestState {
     PENDING,
     APPROVED,
-    /** Used up. */
+    /** All uses of the approval have been spent. */
     CONSUMED,
     DENIED,
-    /** Not decided, or not used, in time. */
+    /** The request was not decided in time, or its approval was not used in time. */
     EXPIRED,
-    /** Taken back after it was approved. */
+    /** An approver has revoked the request after it was approved. */
     REVOKED,
-    /** The policy, the key or the approvers are no longer those that it was opened under. */
+    /**
+     * The request was closed for another reason: for example, the policy, the key or the approvers have changed, or its
+     * requester has withdrawn it.
+     */
     SUPERSEDED;
 
     /** What can happen to a request. */
     public enum Event {
-        /** One more approves, and that is not yet enough. */
+        /** An approver approves, and the quorum is not yet reached. */
         APPROVAL,
-        /** One more approves, and that is enough. */
+        /** An approver approves, and the quorum is reached. */
         QUORUM,
         DENIAL,
         REVOCATION,
-        /** Its time is over. */
+        /** The deadline for deciding or for using the request has passed. */
         EXPIRY,
         SUPERSESSION,
-        /** It is used, and may be used again. */
+        /** The approval is used, and has uses left. */
         USE,
-        /** It is used for the last time. */
+        /** The approval is used for the last time. */
         LAST_USE
     }
 
@@ -59,13 +62,13 @@ public enum RequestState {
         return this;
     }
 
-    /** The state after an event, empty where the event cannot happen. */
+    /** Returns the state after an event, or empty if the event cannot happen in this state. */
     public Optional<RequestState> after(Event event) {
         @Nullable RequestState state = next.get(event);
         return Optional.ofNullable(state);
     }
 
-    /** Whether nothing can happen to it any more. */
+    /** Whether this state is final. */
     public boolean isOver() {
         return next.isEmpty();
     }

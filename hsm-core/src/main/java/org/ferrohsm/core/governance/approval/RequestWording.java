@@ -20,25 +20,28 @@ import org.ferrohsm.core.governance.people.People;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.Quorum;
 
-/** The sentences about a request that the command and the pages share. They can hold labels, which a view still has to escape. */
+/**
+ * Builds the sentences about a request that both the {@code ferrohsm} command and the web pages show. They can contain
+ * labels that users have chosen, so a view must still escape them.
+ */
 public final class RequestWording {
     private static final List<String> NUMBERS =
             List.of("one", "two", "three", "four", "five", "six", "seven", "eight", "nine");
 
     private RequestWording() {}
 
-    /** The CI job that has opened a request; empty unless the service has checked it. */
+    /** Returns the CI job that opened a request. It is empty unless the HTTP service has verified the job. */
     public static Optional<JobOrigin> origin(Request request) {
         return JobOrigin.in(request.description());
     }
 
-    /** For example {@code Sign once with the key "release"}. */
+    /** Returns the title of a request, such as {@code Sign once with the key "release"}. */
     public static String headline(Request request) {
         String action = action(request);
         return Character.toUpperCase(action.charAt(0)) + action.substring(1);
     }
 
-    /** The headline as a part of a sentence. */
+    /** Returns the {@link #headline} without its initial capital, for use inside a sentence. */
     public static String action(Request request) {
         Optional<String> ofRestore = RestoreReview.of(request).map(RestoreReview::action);
         if (ofRestore.filter(text -> !text.isEmpty()).isPresent()) {
@@ -46,7 +49,8 @@ public final class RequestWording {
         }
         if (request.description() != null && !request.description().isEmpty()) {
             String action = JobOrigin.actionIn(DataChecksum.without(request.description()));
-            // The key's hash is for the comparison of a file, and tells people nothing.
+            // Drop the public key's hash (tr): it is needed to compare a file with the request, but tells people
+            // nothing.
             return Objects.equals(request.subject().mechanism(), Ckm.CKM_ML_DSA_EXTERNAL_MU)
                     ? action.replaceFirst(", with tr [0-9a-f]{128}$", "")
                     : action;
@@ -64,26 +68,29 @@ public final class RequestWording {
         };
     }
 
-    /** For example {@code ci (owner dev)}, {@code alice (uid:1000)} or {@code uid:1000}. */
+    /** Describes who asked, such as {@code ci (owner dev)}, {@code alice (uid:1000)} or {@code uid:1000}. */
     public static String askedBy(Request request) {
         return askedBy(request, Optional.empty());
     }
 
-    /** The same, with the name that the requester's account has on this machine. */
+    /** Describes who asked, using {@code userName} as the name of the requester's account on this machine. */
     public static String askedBy(Request request, Optional<String> userName) {
         return RestoreReview.of(request)
                 .flatMap(RestoreReview::by)
                 .orElseGet(() -> request.subject().requester().describe(userName));
     }
 
-    /** For example {@code two of "release" and one of "officers"}. */
+    /** Describes a quorum, such as {@code two of "release" and one of "officers"}. */
     public static String quorum(Quorum quorum) {
         return quorum.parts().stream()
                 .map(part -> groups(part.counts(), " of "))
                 .collect(Collectors.joining(", and also "));
     }
 
-    /** For example {@code one more of "release" is needed}; empty unless the request is pending. */
+    /**
+     * Describes the approvals that are still missing, such as {@code one more of "release" is needed}. The text is
+     * empty unless the request is pending.
+     */
     public static String missing(RequestRecord record, People people) {
         if (record.state() != RequestState.PENDING) {
             return "";
@@ -110,14 +117,14 @@ public final class RequestWording {
             }
             seats += open.persons();
         }
-        // Without the list of approvers, nobody can tell which votes count for which group.
+        // Name the whole quorum if the missing votes cannot be worked out, as when the list of approvers is unknown.
         if (seats == 0 || (voters.isEmpty() && !approvals.isEmpty())) {
             return quorum(quorum) + " must approve in all";
         }
         return String.join(", and also ", missing) + (seats == 1 ? " is needed" : " are needed");
     }
 
-    /** Who has approved, and what is missing: {@code ann; one more of "release" is needed}. */
+    /** Describes who has approved and what is missing, such as {@code ann; one more of "release" is needed}. */
     public static String votes(RequestRecord record, People people) {
         List<String> parts = new ArrayList<>();
         parts.add(approvers(record, people).isEmpty() ? "none" : String.join(", ", approvers(record, people)));
@@ -127,7 +134,7 @@ public final class RequestWording {
         return String.join("; ", parts);
     }
 
-    /** The persons who have approved, or their keys' names if they are not among {@code people}. */
+    /** Returns the persons who have approved. A key that is not in {@code people} is listed by the key's name. */
     public static List<String> approvers(RequestRecord record, People people) {
         return record.approvedBy().stream()
                 .map(name -> people.named(name).map(each -> each.person()).orElse(name))
@@ -135,7 +142,10 @@ public final class RequestWording {
                 .toList();
     }
 
-    /** Why a request has ended; empty if that needs no saying. It names the person behind a denial, not their key. */
+    /**
+     * Describes why a request has ended; empty if its state says enough. For a denial or a revocation, it names the
+     * person rather than their key.
+     */
     public static String reason(RequestRecord record, People people) {
         return record.votes().entrySet().stream()
                 .filter(cast -> cast.getValue().verdict() != Verdict.APPROVE)
@@ -146,7 +156,7 @@ public final class RequestWording {
                 .orElse(Objects.toString(record.reason(), ""));
     }
 
-    /** For example {@code ann: "checked the tag"}, for each vote with a comment. */
+    /** Returns a line for each vote that has a comment, such as {@code ann: "checked the tag"}. */
     public static List<String> comments(RequestRecord record, People people) {
         return record.votes().entrySet().stream()
                 .filter(cast -> !cast.getValue().comment().isEmpty())
@@ -161,7 +171,10 @@ public final class RequestWording {
                 : ", saying " + Phrase.quoted(vote.comment()).plain();
     }
 
-    /** Fills as many seats as these persons can, one at a time, and returns the rest. */
+    /**
+     * Returns how many more approvals each group must give. It fills the quorum's seats one at a time with these
+     * persons, and returns the seats that stay empty.
+     */
     private static SortedMap<String, Integer> openSeats(Quorum quorum, Collection<Set<String>> persons) {
         SortedMap<String, Integer> taken = new TreeMap<>();
         SortedMap<String, Integer> open = new TreeMap<>();

@@ -11,23 +11,30 @@ import java.util.stream.Collectors;
 import org.ferrohsm.core.text.Printable;
 
 /**
- * What the reviewers of a restore read. It is the request's description, so their votes cover it, and earlier releases can show it: the
- * headline, and a line for each fact (docs/spec/approval.md, "The review of a restore").
+ * The text that the reviewers of a restore read: a headline, and a line for each fact (docs/spec/approval.md, "The
+ * review of a restore"). It is stored as the request's description, so the votes cover it and earlier releases can show
+ * it.
  */
 public record RestoreReview(String action, List<Fact> facts) {
-    /** The title of the fact that names who has restored. */
+    /** The title of the fact that names who ran the restore. */
     public static final String BY = "By";
 
     private static final Pattern FACT = Pattern.compile("([A-Z][a-z ]{1,8}): (.*)");
 
-    /** Several facts can have one title. The text is one line, so that a label in it cannot pass for another fact. */
+    /**
+     * One line of the review. Several facts can have the same title. The text is reduced to one line, so that a label
+     * in it cannot be mistaken for another fact.
+     */
     public record Fact(String title, String text) {
         public Fact {
             text = Printable.line(text);
         }
     }
 
-    /** Empty for any other request. A review that an earlier release has opened has no facts. */
+    /**
+     * Parses the description of a request to review a restore; empty for any other request. A review that an earlier
+     * release opened has no facts.
+     */
     public static Optional<RestoreReview> of(Request request) {
         if (!request.isReview() || request.subject().object() != null) {
             return Optional.empty();
@@ -40,13 +47,16 @@ public record RestoreReview(String action, List<Fact> facts) {
                         .toList()));
     }
 
-    /** A request's file can come from anywhere, so a line without a short title stays whole. */
+    /**
+     * Parses one line. A request file is untrusted, so a line that does not begin with a short title is kept whole, as
+     * a fact without a title.
+     */
     private static Fact fact(String line) {
         Matcher parts = FACT.matcher(line);
         return parts.matches() ? new Fact(parts.group(1), parts.group(2)) : new Fact("", line);
     }
 
-    /** The account that has restored, by the name that it had on that machine. */
+    /** Returns the account that ran the restore, by the name that it had on the machine where it ran. */
     public Optional<String> by() {
         return facts.stream()
                 .filter(fact -> fact.title.equals(BY))

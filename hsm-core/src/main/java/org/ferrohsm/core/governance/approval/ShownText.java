@@ -8,30 +8,34 @@ import java.util.HexFormat;
 import org.ferrohsm.crypto.primitive.HostJce;
 
 /**
- * Text from users as approvers see it. A request that is too long could not be read again, so a long text is cut. It then ends with
- * its digest, so that no two texts read alike.
+ * Quotes and truncates text from users for display to approvers. Long text is truncated because a request that is too
+ * long could not be read back. A truncated text is followed by the digest of the whole text, so that two different
+ * texts never look the same.
  */
 public final class ShownText {
     private static final int LONGEST_NAME = 200;
     private static final int DIGEST_BYTES = 16;
 
-    /** What the note on a cut text takes of the limit. */
+    /** The bytes of the length limit that are reserved for the digest after a truncated text. */
     private static final int NOTE_BYTES = 64;
 
     private ShownText() {}
 
-    /** A name that ends where its quotes do. */
+    /**
+     * Puts a name in double quotes, and truncates it if it is long. Double quotes inside the name become single quotes,
+     * so that the name cannot close the quotation.
+     */
     public static String quoted(String name) {
         return quoted(name, LONGEST_NAME);
     }
 
-    /** Like {@link #quoted(String)}, with another limit, in bytes of UTF-8. */
+    /** Quotes a name as {@link #quoted(String)} does, with a limit of {@code longest} bytes of UTF-8. */
     public static String quoted(String name, int longest) {
         String shown = head(name, longest).replace('"', '\'');
         return '"' + shown + '"' + note(shown, name);
     }
 
-    /** A text without quotes, in at most so many bytes of UTF-8. */
+    /** Truncates a text to at most {@code longest} bytes of UTF-8, and adds no quotes. */
     public static String cut(String text, int longest) {
         String shown = head(text, longest);
         return shown + note(shown, text);

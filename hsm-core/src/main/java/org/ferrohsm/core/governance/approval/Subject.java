@@ -12,16 +12,17 @@ import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The exact operation that a request asks for. Two calls ask for the same if and only if their subjects are equal.
+ * The exact operation that a request asks for. Two calls ask for the same thing if and only if their subjects are
+ * equal.
  *
- * @param token the token
- * @param operation what is to happen
- * @param object the key, null where it is about the token
- * @param objectVersion the key's version
- * @param mechanism CKM_*
- * @param parameters digest of the mechanism's parameters; null where there are none; in an activation, that of the key
- *     that is wrapped, if any
- * @param data digest of what is signed, decrypted, wrapped, put in force ...; null in an activation
+ * @param token the token's id
+ * @param operation the operation
+ * @param object the key's id; null if the operation is on the token itself
+ * @param objectVersion the revision of the key
+ * @param mechanism the CKM_* value
+ * @param parameters the digest of the mechanism's parameters; null if there are none. In an activation, it is instead
+ *     the digest of the wrapped key's id and revision, if a key is wrapped
+ * @param data the digest of the input, such as the data to sign or the policy to put in force; null in an activation
  * @param requester who asks
  */
 public record Subject(
@@ -37,20 +38,23 @@ public record Subject(
 
     private static final String PURPOSE = "ferrohsm-approval-subject-v1";
 
-    /** A copy whose requester includes whoever has started the job, who then cannot approve it. */
+    /**
+     * Returns a copy whose requester also includes the person who started the CI job, so that this person cannot
+     * approve the request.
+     */
     public Subject alsoAskedBy(JobOrigin job) {
         return new Subject(
                 token, operation, object, objectVersion, mechanism, parameters, data, requester.withStarter(job));
     }
 
-    /** The digest by which a repeated call finds its request. */
+    /** Returns the digest of the subject. A repeated call finds its request by it. */
     public byte[] hash() {
         RecordFields fields = new RecordFields();
         put(fields);
         return Digests.of(PURPOSE, CborWriter.encode(fields.dictionary()));
     }
 
-    /** The fields 4 to 11 of a request. */
+    /** Writes the subject as fields 4 to 11 of an encoded request. */
     void put(RecordFields fields) {
         fields.put(4, token);
         fields.put(5, operation.name());

@@ -9,7 +9,7 @@ import org.ferrohsm.audit.cbor.CborException;
 public enum Verdict {
     APPROVE(1),
     DENY(2),
-    /** What was approved shall not be used any more. */
+    /** Withdraws the approval of a request, so that it can no longer be used. */
     REVOKE(3);
 
     private final int code;
@@ -18,7 +18,7 @@ public enum Verdict {
         this.code = code;
     }
 
-    /** Its number in what is signed. */
+    /** Returns the number that encodes the verdict in a signed vote. */
     int code() {
         return code;
     }

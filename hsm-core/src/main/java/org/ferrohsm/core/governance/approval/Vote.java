@@ -12,15 +12,15 @@ import org.ferrohsm.core.governance.people.ApproverKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A signed verdict on one request.
+ * An approver's signed verdict on one request.
  *
  * @param request the request's digest
- * @param verdict what is said of it
- * @param key the approver's key, as it was enrolled
- * @param time milliseconds since 1970-01-01T00:00Z by the approver's clock
- * @param signature Ed25519 over {@link #signed}, or a passkey's over the assertion
- * @param assertion null unless a passkey has signed
- * @param comment what the approver says, which is signed too; empty if nothing
+ * @param verdict whether the approver approves, denies or revokes
+ * @param key the approver's public key, as it was enrolled
+ * @param time when the vote was cast, in milliseconds since 1970-01-01T00:00Z by the approver's clock
+ * @param signature an Ed25519 signature of {@link #signed}, or a passkey's signature of the assertion
+ * @param assertion the WebAuthn assertion; null unless a passkey has signed
+ * @param comment the approver's comment, which the signature also covers; empty if there is none
  */
 public record Vote(
         byte[] request,
@@ -35,23 +35,23 @@ public record Vote(
     private static final byte[] PURPOSE = "ferrohsm-approval-vote-v1\0".getBytes(StandardCharsets.US_ASCII);
     private static final long FORMAT = 1;
     private static final long BY_PASSKEY = 2;
-    /** What a comment adds to the format's number. */
+    /** Is added to the format version if the vote has a comment. */
     private static final long WITH_COMMENT = 2;
 
     private static final int SIGNATURE = 64;
 
-    /** A vote without a comment. */
+    /** Creates a vote without a comment. */
     public Vote(
             byte[] request, Verdict verdict, byte[] key, long time, byte[] signature, @Nullable Assertion assertion) {
         this(request, verdict, key, time, signature, assertion, "");
     }
 
-    /** A vote by a key file. */
+    /** Creates a vote that was signed with a key file and has no comment. */
     public Vote(byte[] request, Verdict verdict, byte[] key, long time, byte[] signature) {
         this(request, verdict, key, time, signature, null);
     }
 
-    /** A vote by a key's holder. */
+    /** Signs a vote with an approver's key file. */
     public static Vote cast(byte[] request, Verdict verdict, ApproverKey key, long time) {
         return cast(request, verdict, key, time, "");
     }
@@ -62,7 +62,7 @@ public record Vote(
         return new Vote(request, verdict, holder, time, signature, null, comment);
     }
 
-    /** Refuses, with ARGUMENTS_BAD, a comment that a vote cannot have. */
+    /** Throws ARGUMENTS_BAD if a comment is too long or contains a control character. */
     public static void checkComment(String comment) {
         if (comment.length() > LONGEST_COMMENT || comment.chars().anyMatch(Character::isISOControl)) {
             throw Fault.ARGUMENTS_BAD.because("a comment is one line of at most " + LONGEST_COMMENT + " characters");
@@ -73,7 +73,9 @@ public record Vote(
         return signed(request, verdict, key, time, "");
     }
 
-    /** What is signed: {@code purpose || 0x00 ||} the fields 1 to 5, and 9. */
+    /**
+     * Returns the bytes that a key file signs: {@code purpose || 0x00}, followed by the CBOR of fields 1 to 5 and 9.
+     */
     public static byte[] signed(byte[] request, Verdict verdict, byte[] key, long time, String comment) {
         byte[] fields = CborWriter.encode(
                 fields(FORMAT, request, verdict, key, time, comment).dictionary());
@@ -99,7 +101,7 @@ public record Vote(
         return fields;
     }
 
-    /** The canonical bytes. */
+    /** Encodes the vote as canonical CBOR. */
     public byte[] encode() {
         RecordFields fields = fields(assertion == null ? FORMAT : BY_PASSKEY, request, verdict, key, time, comment);
         fields.put(6, signature);
@@ -110,7 +112,7 @@ public record Vote(
         return CborWriter.encode(fields.dictionary());
     }
 
-    /** What {@link #encode} gave; {@link CborException} if it is something else. */
+    /** Parses the output of {@link #encode}. Throws {@link CborException} for any other input. */
     public static Vote decode(byte[] bytes) {
         RecordFields fields = RecordFields.parse(bytes);
         long version = fields.number(1);

@@ -32,7 +32,7 @@ public final class VoteCounter {
         this.rules = rules;
     }
 
-    /** A copy that leaves one rule out. */
+    /** Returns a copy that does not enforce one rule. It is for tests. */
     VoteCounter without(ApprovalRule rule) {
         Set<ApprovalRule> fewer = EnumSet.copyOf(rules);
         fewer.remove(rule);
@@ -40,9 +40,9 @@ public final class VoteCounter {
     }
 
     /**
-     * The approver whose vote this is, if it may be cast.
+     * Checks a vote, and returns the approver who cast it.
      *
-     * @throws org.ferrohsm.core.fault.HsmException FUNCTION_REJECTED, with the reason, if it does not count
+     * @throws org.ferrohsm.core.fault.HsmException FUNCTION_REJECTED, with the reason, if the vote does not count
      */
     private Approver requireValid(Request request, Vote vote, People people) {
         Approver approver = people.with(vote.key())
@@ -55,11 +55,11 @@ public final class VoteCounter {
     }
 
     /**
-     * A request after one more vote.
+     * Checks a vote, and returns the request's record with that vote added.
      *
-     * @param emergency whether it has waited long enough for the way in an emergency
-     * @throws org.ferrohsm.core.fault.HsmException FUNCTION_REJECTED, with the reason, if the vote does not count or the
-     *     request does not wait for it
+     * @param emergency whether the break-glass quorum may approve now
+     * @throws org.ferrohsm.core.fault.HsmException FUNCTION_REJECTED, with the reason, if the vote does not count or
+     *     the request's state does not allow it
      */
     public RequestRecord cast(RequestRecord record, Vote vote, People people, long now, boolean emergency) {
         Vote.checkComment(vote.comment());
@@ -72,7 +72,10 @@ public final class VoteCounter {
         return record.voted(approver.name(), vote, enough, now);
     }
 
-    /** An approval by who has a say in an emergency only counts from then on; a denial always does. */
+    /**
+     * Refuses an approval by somebody who is only in the break-glass quorum, until the break-glass delay has passed.
+     * Such a person can deny the request at any time.
+     */
     private static void requireTimely(Request request, Vote vote, Approver approver, boolean emergency) {
         if (!emergency && vote.verdict() == Verdict.APPROVE && !isAmong(request.quorum(), approver)) {
             throw Fault.FUNCTION_REJECTED.because(
@@ -80,18 +83,21 @@ public final class VoteCounter {
         }
     }
 
-    /** Whether one of the approver's groups has a seat in the quorum. */
+    /** Whether the approver belongs to one of the quorum's groups. */
     public static boolean isAmong(Quorum quorum, Approver approver) {
         return quorum.groups().stream().anyMatch(approver.groups()::contains);
     }
 
-    /** Whether these votes, each looked at again, are enough in an emergency. */
+    /**
+     * Whether these votes meet the request's break-glass quorum. Each vote is verified again, and passkeys do not
+     * count.
+     */
     public boolean isMetInEmergency(Request request, Collection<Vote> votes, People people) {
         Emergency emergency = request.emergency();
         return emergency != null && isMet(emergency.quorum(), request, votes, people.withoutPasskeys());
     }
 
-    /** Whether these votes, each looked at again, are enough. */
+    /** Whether these votes meet the request's regular quorum. Each vote is verified again. */
     public boolean isMet(Request request, Collection<Vote> votes, People people) {
         List<Quorum> parts = request.quorum().parts();
         return isMet(parts.get(0), request, votes, people)
@@ -113,7 +119,10 @@ public final class VoteCounter {
         return quorum.isMetBy(persons);
     }
 
-    /** Whose approval with a key file this is, if it counts towards another quorum than the request's own. */
+    /**
+     * Returns the approver who cast a vote, if the vote is a valid approval by key file that counts towards
+     * {@code quorum}. It serves to count votes towards a quorum other than the request's own.
+     */
     public Optional<Approver> keyFileApproval(Request request, Vote vote, Quorum quorum, People people) {
         return people.with(vote.key())
                 .filter(approver -> vote.verdict() == Verdict.APPROVE

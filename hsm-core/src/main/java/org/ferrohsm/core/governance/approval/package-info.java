@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-/** Requests bound to one exact operation, votes on them, and the states that they go through. */
+/** Requests for approval, each bound to one exact operation, with their votes and their states. */
 @NullMarked
 package org.ferrohsm.core.governance.approval;
 

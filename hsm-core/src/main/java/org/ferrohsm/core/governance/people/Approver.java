@@ -14,43 +14,49 @@ import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.record.RequesterId;
 
 /**
- * A key by which a person approves.
+ * An enrolled key with which a person votes on requests.
  *
  * @param name the key's name, unique among a token's approvers
- * @param person whose it is; several keys may be one person's, who counts once
+ * @param person the key's owner. A person with several keys counts once
  * @param key an Ed25519 public key, 32 bytes (RFC 8032), or an encoded {@link Passkey}
- * @param groups the groups that the person votes for with it
- * @param accounts the accounts under which the person runs programs, e.g. {@code uid:1000}: what they ask for, the
- *     person does not approve
- * @param allow what the person may do after signing in with it, besides reading requests and the policy
+ * @param groups the groups for which the person votes with this key
+ * @param accounts the accounts under which the person runs programs, such as {@code uid:1000}. The person cannot
+ *     approve requests from these accounts
+ * @param allow what the person may do after signing in with this key, besides reading requests and the policy
  */
 public record Approver(
         String name, String person, byte[] key, Set<String> groups, Set<String> accounts, Set<String> allow) {
-    /** The words that {@code allow} can have. They are rights of clients too. */
+    /** The permissions that {@code allow} can contain. Clients have rights of the same names. */
     public static final List<String> ALLOWABLE = List.of("audit", "monitor", "suspend");
 
-    /** Bytes of a key. */
+    /** The length of an Ed25519 public key, in bytes. */
     public static final int KEY_LENGTH = 32;
 
-    /** What stands beside each element of a set. */
+    /** The value of every entry in a CBOR map that encodes a set. */
     private static final CborValue PRESENT = new CborValue.Unsigned(1);
 
-    /** A key that gives access only to requests and the policy. */
+    /** Creates an approver who, after signing in, has access only to requests and the policy. */
     public Approver(String name, String person, byte[] key, Set<String> groups, Set<String> accounts) {
         this(name, person, key, groups, accounts, Set.of());
     }
 
-    /** Whether the person is a request's {@code requester}: by an account of theirs, by their name, or as the owner of a client. */
+    /**
+     * Whether this person counts as the requester: by one of their accounts, by their name, or as an owner of the
+     * requesting client.
+     */
     public boolean asks(RequesterId requester) {
         return requester.names(person) || requester.isAmong(accounts);
     }
 
-    /** What an invited person's passkey is called. Their key file has their own name. */
+    /**
+     * Returns the name under which an invited person's passkey is enrolled. Their key file is enrolled under the
+     * person's own name.
+     */
     public static String passkeyName(String person) {
         return person + "-passkey";
     }
 
-    /** Whether an approver can have this key. */
+    /** Whether the bytes have the form of an approver's key: an Ed25519 public key or an encoded passkey. */
     public static boolean isKey(byte[] key) {
         return key.length == KEY_LENGTH || Passkey.decode(key).isPresent();
     }
@@ -59,7 +65,10 @@ public record Approver(
         return key.length != KEY_LENGTH;
     }
 
-    /** Whether this is the approver's key. A passkey stays the same under another id or origin. */
+    /**
+     * Whether {@code other} is this approver's key. Two passkeys count as the same if they have the same credential id
+     * or the same public key, whatever their origins.
+     */
     public boolean hasKey(byte[] other) {
         return Arrays.equals(key, other)
                 || Passkey.decode(key)
@@ -101,7 +110,7 @@ public record Approver(
         return approver;
     }
 
-    /** A set is a map from its texts to 1: the encoding has no lists. */
+    /** Encodes a set as a map from each string to 1, because our subset of CBOR has no arrays. */
     private static CborValue.Dictionary set(Set<String> texts) {
         SortedMap<CborValue.Key, CborValue> entries = new TreeMap<>();
         texts.forEach(text -> entries.put(new CborValue.Text(text), PRESENT));

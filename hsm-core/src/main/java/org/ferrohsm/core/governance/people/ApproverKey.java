@@ -19,9 +19,9 @@ import org.ferrohsm.core.text.PemBlock;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.primitive.EncryptedPkcs8;
 
-/** An approver's Ed25519 key pair as it is used: from a file of its own that only its passphrase opens. */
+/** An approver's Ed25519 key pair, loaded from a key file that is encrypted under the approver's passphrase. */
 public final class ApproverKey {
-    /** What SubjectPublicKeyInfo (RFC 8410) puts before an Ed25519 key. */
+    /** The bytes that precede an Ed25519 key in a SubjectPublicKeyInfo (RFC 8410). */
     private static final byte[] SPKI = HexFormat.of().parseHex("302a300506032b6570032100");
 
     private static final String PRIVATE = "ENCRYPTED PRIVATE KEY";
@@ -37,10 +37,13 @@ public final class ApproverKey {
         this.publicKey = publicKey;
     }
 
-    /** The texts of a new pair's files: the private key under the passphrase with the public key after it, and that alone. */
+    /**
+     * The PEM files of a new key pair. {@code secret} has the encrypted private key followed by the public key, and
+     * {@code open} has only the public key.
+     */
     public record Files(String secret, String open) {}
 
-    /** Makes a pair. */
+    /** Generates a key pair, and encrypts its private key under the passphrase. */
     public static Files generate(Engines engines, SecretBytes passphrase) {
         KeyPair pair = engines.keyPairGenerator("Ed25519").generateKeyPair();
         byte[] pkcs8 = pair.getPrivate().getEncoded();
@@ -54,9 +57,9 @@ public final class ApproverKey {
     }
 
     /**
-     * Opens the file that {@link #generate} gave.
+     * Decrypts a key file that {@link #generate} has made.
      *
-     * @throws HsmException PIN_INCORRECT if the passphrase is another one; DATA_INVALID if it is no such file
+     * @throws HsmException PIN_INCORRECT if the passphrase is wrong; DATA_INVALID if the text is not such a file
      */
     public static ApproverKey open(Engines engines, String file, SecretBytes passphrase) {
         byte[] pkcs8 = EncryptedPkcs8.open(block(file, PRIVATE), passphrase);
@@ -71,9 +74,9 @@ public final class ApproverKey {
     }
 
     /**
-     * The public key, 32 bytes, in a file.
+     * Reads the 32-byte public key from a PEM file.
      *
-     * @throws HsmException DATA_INVALID if there is none
+     * @throws HsmException DATA_INVALID if the file has no Ed25519 public key, or several different keys
      */
     public static byte[] publicKey(String file) {
         byte[] spki = block(file, PUBLIC);
@@ -84,12 +87,12 @@ public final class ApproverKey {
         return Arrays.copyOfRange(spki, SPKI.length, spki.length);
     }
 
-    /** 32 bytes. */
+    /** Returns the 32-byte public key. */
     public byte[] publicKey() {
         return publicKey.clone();
     }
 
-    /** The signature of a message, 64 bytes. */
+    /** Signs a message, and returns the 64-byte signature. */
     public byte[] sign(byte[] message) {
         try {
             Signature signature = engines.signature("Ed25519");
@@ -101,7 +104,7 @@ public final class ApproverKey {
         }
     }
 
-    /** Whether the holder of a public key of 32 bytes has signed a message. */
+    /** Whether {@code signed} is a valid Ed25519 signature of the message under a 32-byte public key. */
     public static boolean verifies(Engines engines, byte[] publicKey, byte[] message, byte[] signed) {
         try {
             Signature signature = engines.signature("Ed25519");

@@ -13,17 +13,18 @@ import org.ferrohsm.crypto.engine.WebSignature;
 import org.ferrohsm.crypto.primitive.HostJce;
 
 /**
- * An approver's WebAuthn credential. Its encoding takes the place of an Ed25519 key in the list of approvers and in votes.
+ * An approver's WebAuthn credential. Its encoding is used instead of an Ed25519 key in the list of approvers and in
+ * votes.
  *
  * @param publicKey a SubjectPublicKeyInfo
- * @param origin of the only page on which its votes count; the host is the relying party
- * @param synced whether it can be copied to other devices (the flag BE)
+ * @param origin the only web origin on which its votes count; the origin's host is the relying party
+ * @param synced whether the passkey can be copied to other devices (WebAuthn's flag BE)
  */
 public record Passkey(byte[] publicKey, String origin, byte[] id, boolean synced) {
     private static final Pattern ORIGIN = Pattern.compile("(https://[a-z0-9.-]{1,253}|http://localhost)(:[0-9]{1,5})?");
     private static final int MAX_BYTES = 1023;
 
-    /** The passkey that an approver's key encodes; empty if it is anything else. */
+    /** Decodes an approver's key as a passkey. Returns empty if it is anything else. */
     public static Optional<Passkey> decode(byte[] key) {
         if (key.length == Approver.KEY_LENGTH) {
             return Optional.empty();
@@ -58,7 +59,10 @@ public record Passkey(byte[] publicKey, String origin, byte[] id, boolean synced
         return origin.replaceAll("^https?://|:[0-9]+$", "");
     }
 
-    /** An approver's key for people. The page that created a passkey shows the same fingerprint. */
+    /**
+     * Describes an approver's key for display: a passkey by its fingerprint and origin, and an Ed25519 key in
+     * hexadecimal. The web page that created a passkey shows the same fingerprint.
+     */
     public static String describe(byte[] key) {
         return decode(key)
                 .map(passkey ->
@@ -66,12 +70,18 @@ public record Passkey(byte[] publicKey, String origin, byte[] id, boolean synced
                 .orElseGet(() -> HexFormat.of().formatHex(key));
     }
 
-    /** Like {@link #describe}, with the fingerprint of a key file too, which is what its owner can compare. */
+    /**
+     * Describes a key as {@link #describe} does, but shows a key file by its fingerprint too, because that is what its
+     * owner can compare.
+     */
     public static String inWords(byte[] key) {
         return decode(key).isPresent() ? describe(key) : "key file " + fingerprint(key);
     }
 
-    /** Six groups of four digits that stand for an approver's key of either kind, short enough to be read aloud. */
+    /**
+     * Returns the fingerprint of a passkey or a key file. It has six groups of four hexadecimal digits, so it is short
+     * enough to read aloud.
+     */
     public static String fingerprint(byte[] key) {
         byte[] publicKey = decode(key).map(Passkey::publicKey).orElseGet(() -> ApproverKey.publicKeyInfo(key));
         return HexFormat.of()

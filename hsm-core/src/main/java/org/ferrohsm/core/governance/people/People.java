@@ -27,7 +27,7 @@ import org.ferrohsm.crypto.object.PolicyTags;
 
 /** The approvers of a token. Immutable. */
 public final class People {
-    /** Nobody. */
+    /** The empty set of approvers. */
     public static final People NOBODY = new People(new TreeMap<>());
 
     private static final long FORMAT = 1;
@@ -41,22 +41,22 @@ public final class People {
         this.approvers = approvers;
     }
 
-    /** All, by name. */
+    /** Returns all approvers, ordered by name. */
     public Collection<Approver> all() {
         return Collections.unmodifiableCollection(approvers.values());
     }
 
-    /** The approver with a name. */
+    /** Finds an approver by the name of their key. */
     public Optional<Approver> named(String name) {
         return Optional.ofNullable(approvers.get(name));
     }
 
-    /** The keys of a person. */
+    /** Returns all keys of a person. */
     public List<Approver> keysOf(String person) {
         return all().stream().filter(key -> key.person().equals(person)).toList();
     }
 
-    /** The approver with a key. */
+    /** Finds an approver by their public key. */
     public Optional<Approver> with(byte[] key) {
         return approvers.values().stream()
                 .filter(approver -> Arrays.equals(approver.key(), key))
@@ -64,10 +64,10 @@ public final class People {
     }
 
     /**
-     * These and one more, or one changed.
+     * Returns a copy with an approver added, or replaced if one has the same name.
      *
-     * @throws org.ferrohsm.core.fault.HsmException ARGUMENTS_BAD if the name is none, the key another approver's, or
-     *     there are too many
+     * @throws org.ferrohsm.core.fault.HsmException ARGUMENTS_BAD if a name, the permissions or the key are invalid, the
+     *     key belongs to another approver, or there would be too many approvers
      */
     public People plus(Approver approver) {
         requireName(approver.name());
@@ -90,7 +90,10 @@ public final class People {
         return new People(more);
     }
 
-    /** Requires groups and permissions that a person can have. */
+    /**
+     * Throws ARGUMENTS_BAD unless the groups' names and the permissions are valid, and there is at least one group or
+     * permission.
+     */
     public static void requireRoles(Collection<String> groups, Collection<String> allow) {
         groups.forEach(People::requireName);
         if (groups.isEmpty() && allow.isEmpty()) {
@@ -105,7 +108,7 @@ public final class People {
     }
 
     /**
-     * These without one.
+     * Returns a copy without the approver of this name.
      *
      * @throws org.ferrohsm.core.fault.HsmException ARGUMENTS_BAD if there is no such approver
      */
@@ -117,7 +120,7 @@ public final class People {
         return new People(fewer);
     }
 
-    /** These without any key of a person, who must have one. */
+    /** Returns a copy without any key of a person. Throws ARGUMENTS_BAD if the person has no key. */
     public People withoutPerson(String person) {
         SortedMap<String, Approver> fewer = new TreeMap<>(approvers);
         if (!fewer.values().removeIf(approver -> approver.person().equals(person))) {
@@ -126,12 +129,15 @@ public final class People {
         return new People(fewer);
     }
 
-    /** Whether a requester has logged in by the name of a person of this group. Neither a client nor an account is that person. */
+    /**
+     * Whether the requester has logged in under the name of a person in this group. A client that the person owns, or
+     * an account of theirs, does not count.
+     */
     public boolean hasIn(String group, RequesterId requester) {
         return requester.isAmong(members(group));
     }
 
-    /** The persons who have a key in a group. */
+    /** Returns the persons who have a key in a group. */
     public Set<String> members(String group) {
         return all().stream()
                 .filter(key -> key.groups().contains(group))
@@ -139,12 +145,18 @@ public final class People {
                 .collect(Collectors.toSet());
     }
 
-    /** Whether there are enough persons for a quorum even where one of them asks and does not count. */
+    /**
+     * Whether these approvers could meet a quorum if all of them approved. {@link #canApprove} also leaves out the
+     * requester.
+     */
     public boolean canMeet(Quorum quorum) {
         return quorum.isMetBy(groupsByPerson(approvers.values()).values());
     }
 
-    /** Whether the others can meet the terms of somebody's request, regularly or in an emergency. */
+    /**
+     * Whether the approvers other than the requester could meet these terms, by the regular quorum or by the
+     * break-glass quorum.
+     */
     public boolean canApprove(ApprovalTerms terms, RequesterId requester) {
         SortedMap<String, Approver> rest = new TreeMap<>(approvers);
         rest.values().removeIf(approver -> approver.asks(requester));
@@ -154,7 +166,7 @@ public final class People {
                 || (emergency != null && others.withoutPasskeys().canMeet(emergency.quorum()));
     }
 
-    /** Whether these people can meet the terms without an emergency. */
+    /** Whether these approvers could meet the regular quorum of these terms. */
     public boolean canApproveRegularly(ApprovalTerms terms) {
         List<Quorum> parts = terms.quorum().parts();
         return (terms.passkeys() ? this : withoutPasskeys()).canMeet(parts.get(0))
@@ -162,8 +174,11 @@ public final class People {
     }
 
     /**
-     * The persons who lose a key, if {@code after} differs from these in nothing else than that, and in new keys for the same persons.
-     * A new key must bring no group and no permission that its person did not have, and keep the accounts whose requests they cannot approve.
+     * Returns the persons who lose a key in {@code after}, provided that the change only removes keys and gives those
+     * same persons new ones. Otherwise the set is empty.
+     *
+     * <p>A new key must bring no group and no permission that its person did not have, and must keep the accounts whose
+     * requests the person cannot approve.
      */
     public Set<String> onlyLosingKeysIn(People after) {
         Set<String> losing = all().stream()
@@ -189,14 +204,14 @@ public final class People {
                                 earlier.stream().anyMatch(old -> old.allow().contains(word)));
     }
 
-    /** Those who vote with key files. */
+    /** Returns only the approvers who vote with key files. */
     public People withoutPasskeys() {
         SortedMap<String, Approver> fewer = new TreeMap<>(approvers);
         fewer.values().removeIf(Approver::hasPasskey);
         return new People(fewer);
     }
 
-    /** The groups of each person among some approvers. */
+    /** Returns each person's groups, combined over those of their keys that are in {@code some}. */
     public static Map<String, Set<String>> groupsByPerson(Collection<Approver> some) {
         Map<String, Set<String>> groups = new HashMap<>();
         some.forEach(approver -> groups.computeIfAbsent(approver.person(), person -> new HashSet<>())
@@ -204,7 +219,7 @@ public final class People {
         return groups;
     }
 
-    /** The canonical bytes. */
+    /** Encodes the approvers as canonical CBOR. */
     public byte[] encode() {
         SortedMap<CborValue.Key, CborValue> entries = new TreeMap<>();
         approvers.forEach((name, approver) -> entries.put(new CborValue.Text(name), approver.encode()));
@@ -216,7 +231,10 @@ public final class People {
         return CborWriter.encode(fields.dictionary());
     }
 
-    /** The oldest format that can hold these people, so that older releases can read it for as long as possible. */
+    /**
+     * Returns the oldest format that can represent these approvers, so that older releases can read them for as long as
+     * possible.
+     */
     private long format() {
         if (all().stream().anyMatch(each -> !each.allow().isEmpty())) {
             return WITH_ALLOW;
@@ -224,7 +242,7 @@ public final class People {
         return all().stream().anyMatch(Approver::hasPasskey) ? WITH_PASSKEYS : FORMAT;
     }
 
-    /** What {@link #encode} gave; {@link CborException} if it is something else. */
+    /** Parses the output of {@link #encode}. Throws {@link CborException} for any other input. */
     public static People decode(byte[] bytes) {
         RecordFields fields = RecordFields.parseSealed(bytes);
         long format = fields.number(1);

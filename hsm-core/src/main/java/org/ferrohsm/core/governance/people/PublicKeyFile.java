@@ -9,7 +9,10 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.text.PemBlock;
 
-/** The file of an approver's public key: from {@code approver keygen}, or a passkey's (docs/spec/approval.md). */
+/**
+ * Reads and writes the file with an approver's public key: the PEM file from {@code approver keygen}, or the file of a
+ * passkey (docs/spec/approval.md).
+ */
 public final class PublicKeyFile {
     private static final Pattern PASSKEY =
             Pattern.compile("ferrohsm-passkey 1 (\\S+) (synced|device)\\s+(\\S+)\\s+(\\S[\\s\\S]*)");
@@ -17,9 +20,9 @@ public final class PublicKeyFile {
     private PublicKeyFile() {}
 
     /**
-     * The key as an {@link Approver} has it.
+     * Parses a file, and returns the key in the form that {@link Approver} stores.
      *
-     * @throws HsmException DATA_INVALID
+     * @throws HsmException DATA_INVALID if the file is damaged or has no such key
      */
     public static byte[] read(String text) {
         if (!text.contains("ferrohsm-passkey ")) {
@@ -44,7 +47,7 @@ public final class PublicKeyFile {
         }
     }
 
-    /** What {@link #read} takes. */
+    /** Formats an approver's key as a file that {@link #read} accepts. */
     public static String write(byte[] key) {
         Base64.Encoder base64 = Base64.getEncoder();
         return Passkey.decode(key)

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import org.ferrohsm.core.fault.Fault;
 
 /**
- * The message that an approver's key signs to sign in. Its prefix keeps it apart from votes, and its origin keeps other servers
- * from relaying it.
+ * The message that an approver signs in order to sign in to the HTTP service. Its prefix keeps it from being mistaken
+ * for a vote, and it includes the service's origin so that another server cannot relay it.
  */
 public final class SignInMessage {
     private static final Pattern ADDRESS =
@@ -19,7 +19,7 @@ public final class SignInMessage {
 
     private SignInMessage() {}
 
-    /** A key file signs these bytes. A passkey's challenge is their SHA-256. */
+    /** Builds the message. A key file signs these bytes, and a passkey gets their SHA-256 as its challenge. */
     public static byte[] of(String origin, byte[] challenge) {
         byte[] start = ("ferrohsm-sign-in-v1\0" + origin(origin) + "\0").getBytes(StandardCharsets.US_ASCII);
         return ByteBuffer.allocate(start.length + challenge.length)
@@ -28,7 +28,10 @@ public final class SignInMessage {
                 .array();
     }
 
-    /** A service's address as browsers write it: in lower case, and without the scheme's usual port. */
+    /**
+     * Normalises a service's address to its web origin, as browsers write it: in lower case, and without the scheme's
+     * default port.
+     */
     public static String origin(String address) {
         Matcher parts = ADDRESS.matcher(address.toLowerCase(Locale.ROOT));
         if (!parts.matches()) {

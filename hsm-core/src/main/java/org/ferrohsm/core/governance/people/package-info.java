@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-/** Who may approve: persons with their keys and groups. */
+/** The approvers of a token: persons, their keys and their groups. */
 @NullMarked
 package org.ferrohsm.core.governance.people;
 
