@@ -8,11 +8,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The approvals that an operation needs, and how long they stay valid.
  *
- * @param quorum who must agree
+ * @param quorum who must approve
  * @param decideWithin how long a request waits for its quorum
- * @param useWithin how long an approval, or an activation, may be used
- * @param activationUses null where each single operation is approved; else the quorum opens the key for so many uses
- * @param breakGlass the way in an emergency, null if there is none
+ * @param useWithin how long an approval may be used
+ * @param activationUses how many uses of the key, with any data, one approval allows; null if each operation needs its
+ *     own approval
+ * @param breakGlass the terms for an emergency; null if there are none
  * @param passkeys whether votes by passkey count towards {@code quorum}
  * @param barsStarter whether the person who started a CI run counts as a requester
  * @param keepsSignature whether the caller can fetch the approved signature again within {@code useWithin}
@@ -29,8 +30,10 @@ public record ApprovalTerms(
     static final Duration DECIDE_WITHIN = Duration.ofHours(24);
     static final Duration USE_WITHIN = Duration.ofHours(1);
 
-    /** The strictest of both: more persons, less time, fewer uses; an operation alone is stricter than an activation, and
-     * no way in an emergency than one. */
+    /**
+     * Combines two sets of terms into the stricter of each: more persons, less time and fewer uses. The result allows
+     * an activation or break-glass approval only if both do.
+     */
     ApprovalTerms and(ApprovalTerms other) {
         Long mine = activationUses;
         Long theirs = other.activationUses;
@@ -47,7 +50,10 @@ public record ApprovalTerms(
                 keepsSignature && other.keepsSignature);
     }
 
-    /** These terms of a key's rules together with the administration's, whose quorum is counted separately. Passkeys count only for the rules. */
+    /**
+     * Combines these terms, which come from a key's rules, with those of the policy's administration. The two quorums
+     * are counted separately, unless one already implies the other. Passkeys count only towards the rules' quorum.
+     */
     ApprovalTerms withAdministration(ApprovalTerms administration) {
         ApprovalTerms both = and(administration);
         if (administration.quorum.covers(quorum) || (quorum.covers(administration.quorum) && !passkeys)) {

@@ -3,27 +3,29 @@
 package org.ferrohsm.core.governance.policy;
 
 /**
- * One action of a call on a key, to which rules are applied. A call can have several: wrapping uses two keys, and some functions
- * effectively perform other operations too.
+ * One operation on one key that the policy's rules must allow. A call can have several: wrapping uses two keys, and
+ * some functions effectively perform other operations too.
  */
 public record Ask(GovernedOperation operation, KeyFacts key, Why why) {
-    /** Why the rules for an operation are looked at. */
+    /** Why the rules for this operation apply to the call. */
     public enum Why {
-        /** The call is called so. */
+        /** The caller has asked for this operation itself. */
         CALLED,
-        /** It can be computed from the call's answer. */
+        /** The result of this operation can be computed from the call's output. */
         GIVEN,
-        /** A key that the call makes can do it, and has the tags of the first. */
+        /**
+         * The call creates a key that can perform this operation, and that inherits the tags of the key that is used.
+         */
         MADE,
-        /** The key itself leaves, and can do it elsewhere. */
+        /** The key is exported, so the operation can be performed outside the token. */
         LEAVES,
-        /** The key leaves as shares, and stays under its rules in this token. */
+        /** The key is exported as shares, and its rules in this token still apply to it. */
         SPLIT,
-        /** The key is handed to its client, which can do it elsewhere. */
+        /** A KMIP client fetches the key, and can then perform the operation outside the token. */
         FETCHED
     }
 
-    /** What the call is called. */
+    /** Returns the entry for the operation that the caller has asked for itself. */
     public static Ask called(GovernedOperation operation, KeyFacts key) {
         return new Ask(operation, key, Why.CALLED);
     }

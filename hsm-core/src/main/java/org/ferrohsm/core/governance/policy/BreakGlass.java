@@ -5,14 +5,14 @@ package org.ferrohsm.core.governance.policy;
 import java.time.Duration;
 
 /**
- * The terms for an emergency. Other people, usually fewer, may approve a request once it has waited long enough for its usual
- * approvers to deny it. Those then review each such use.
+ * The terms for approval in an emergency. Once a request has waited long enough for its regular approvers to deny it,
+ * other people, usually fewer, may approve it. The regular approvers then review each such use.
  *
- * @param quorum who must agree then
- * @param after how long a request has waited before
+ * @param quorum who must approve in an emergency
+ * @param after how long the request must have waited first
  */
 public record BreakGlass(Quorum quorum, Duration after) {
-    /** The stricter of both: more persons, later. */
+    /** Combines two sets of terms into the stricter of each: more persons, and the longer delay. */
     BreakGlass and(BreakGlass other) {
         return new BreakGlass(quorum.and(other.quorum), after.compareTo(other.after) >= 0 ? after : other.after);
     }

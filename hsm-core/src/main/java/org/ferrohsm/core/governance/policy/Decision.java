@@ -6,26 +6,29 @@ import java.util.List;
 
 /** A policy's decision on one operation, with the rules that led to it. */
 public sealed interface Decision {
-    /** E.g. {@code rule "release" (line 12)}, or that no rule covers it and the default holds. */
+    /**
+     * Explains the decision: it names the rules, such as {@code rule "release" (line 12)}, or says that the policy's
+     * default applies.
+     */
     String reason();
 
     /**
-     * It may happen.
+     * The operation is allowed.
      *
-     * @param limits how often; empty where nothing is counted
+     * @param limits the limits on the number of uses; empty if uses are not counted
      */
     record Allow(String reason, List<UseLimit> limits) implements Decision {}
 
-    /** It may not. */
+    /** The operation is denied. */
     record Deny(String reason) implements Decision {}
 
-    /** It may once it has been approved. */
+    /** The operation is allowed once it has been approved. */
     record NeedsApproval(String reason, List<UseLimit> limits, ApprovalTerms terms) implements Decision {}
 
     /**
-     * Modules must be asked first. They can only narrow it.
+     * The decision depends on policy modules, which must be run first. They can only make it stricter.
      *
-     * @param otherwise what holds if none of them objects
+     * @param otherwise the decision if no module denies the call or asks for approval
      */
     record AsksModules(List<Question> questions, Decision otherwise) implements Decision {
         @Override
@@ -39,10 +42,10 @@ public sealed interface Decision {
         }
     }
 
-    /** What a rule's module is asked about. */
+    /** One operation on which a rule's module must decide. */
     record Question(PolicyRule rule, RuleModule module, Ask ask) {}
 
-    /** A copy with more in its reason. */
+    /** Returns a copy with more text appended to its reason. */
     default Decision noting(String note) {
         String reason = reason() + "; " + note;
         if (this instanceof NeedsApproval needs) {
@@ -54,7 +57,7 @@ public sealed interface Decision {
         return this instanceof Allow allow ? new Allow(reason, allow.limits()) : new Deny(reason);
     }
 
-    /** A copy with the approval of the policy's administration, unless it denies. */
+    /** Returns a copy that also needs the approval of the administration quorum. A denial stays a denial. */
     default Decision withAdministration(ApprovalTerms administration, String why) {
         if (this instanceof NeedsApproval needs) {
             return new NeedsApproval(
@@ -67,7 +70,7 @@ public sealed interface Decision {
                 : and(administration, why);
     }
 
-    /** A copy with the approval of more people, unless it denies. */
+    /** Returns a copy that also needs approval on the terms {@code more}. A denial stays a denial. */
     default Decision and(ApprovalTerms more, String why) {
         if (this instanceof NeedsApproval needs) {
             return new NeedsApproval(

@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Durations as people write them: {@code 90s}, {@code 5m}, {@code 12h}, {@code 30d}. */
+/**
+ * Parses and formats durations in the short form that people write: {@code 90s}, {@code 5m}, {@code 12h}, {@code 30d}.
+ */
 public final class Durations {
     private static final Pattern FORM = Pattern.compile("[0-9]{1,12}[smhd]");
     private static final List<Map.Entry<String, Duration>> UNITS = List.of(
@@ -19,7 +21,7 @@ public final class Durations {
 
     private Durations() {}
 
-    /** In the largest unit that is exact. */
+    /** Formats a duration in the largest unit that represents it exactly. */
     public static String text(Duration duration) {
         return UNITS.stream()
                 .filter(unit -> unit.getValue()
@@ -30,7 +32,7 @@ public final class Durations {
                 .orElseGet(duration::toString);
     }
 
-    /** Empty if the text has another form. */
+    /** Parses a duration in the short form. Returns empty if the text has another form. */
     public static Optional<Duration> parse(String text) {
         return Optional.of(text)
                 .filter(FORM.asMatchPredicate())

@@ -20,14 +20,17 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.text.Glob;
 
 /**
- * Says beforehand whether a KMIP client could fetch a key. A database works with its own copy until it next starts, so it notices a
- * refusal long after the change that has caused it.
+ * Predicts whether a KMIP client could fetch a key, so that a change can warn of lost access. A database keeps using
+ * its own copy of a key until it restarts, so it would notice a refusal only long after the change that caused it.
  */
 public final class FetchRules {
 
     private static final Set<Long> USES_OF_HELD_KEYS = Set.of(Cka.CKA_ENCRYPT, Cka.CKA_DECRYPT);
 
-    /** A client with what decides on its fetches. {@code patterns} are those of the keys that its rights let it fetch. */
+    /**
+     * The properties of a client that decide what it can fetch. {@code patterns} are the label patterns of the keys
+     * that its rights let it fetch.
+     */
     public record Fetcher(String name, List<String> owners, List<String> patterns) {
         public static Fetcher of(Client client) {
             return new Fetcher(client.name(), client.owners(), fetchable(client));
@@ -38,10 +41,13 @@ public final class FetchRules {
         }
     }
 
-    /** A label that stands for others. {@code patterns} says for which, such as "db-*" or "db-* that match *-old". */
+    /**
+     * A sample label that represents a group of labels. {@code patterns} describes the group, such as "db-*" or "db-*
+     * that match *-old".
+     */
     private record Sample(String label, String patterns) {}
 
-    /** A key with the label of a {@link Sample}. */
+    /** A hypothetical key with the label of a {@link Sample}. */
     private record Example(KeyFacts key, String patterns) {
         String describe() {
             return (key.tags().isEmpty() ? "" : "tagged ") + "keys " + patterns;
@@ -50,7 +56,10 @@ public final class FetchRules {
 
     private FetchRules() {}
 
-    /** What a fetch gives besides the key. {@code permits} says which attributes for uses the key has. */
+    /**
+     * Returns the operations that fetching a key implies: its export, and every use that the key permits.
+     * {@code permits} tests a usage attribute of the key, such as CKA_ENCRYPT.
+     */
     public static List<Ask> implied(KeyFacts key, LongPredicate permits) {
         return Stream.of(GovernedOperation.values())
                 .filter(each ->
@@ -60,7 +69,10 @@ public final class FetchRules {
                 .toList();
     }
 
-    /** Why the policy denies this client the key. A fetch that needs approval, or is counted, is not denied. */
+    /**
+     * Returns why the policy denies this client the key, or empty if it does not. A fetch that needs approval or is
+     * subject to a limit does not count as denied.
+     */
     public static Optional<String> denial(
             PolicyDocument policy, RequesterId client, KeyFacts key, LongPredicate permits, Instant now) {
         return decide(policy, client, key, permits, now) instanceof Decision.Deny deny
@@ -68,7 +80,10 @@ public final class FetchRules {
                 : Optional.empty();
     }
 
-    /** Whether approvers or a module would decide each time that this client fetches a key with this label and these tags. */
+    /**
+     * Whether approvers or a module would decide each time that this client fetches a key with this label and these
+     * tags.
+     */
     public static boolean needsConsent(
             PolicyDocument policy, RequesterId client, String label, Set<String> tags, Instant now) {
         return Stream.of(Cko.CKO_SECRET_KEY, Cko.CKO_PRIVATE_KEY)
@@ -86,8 +101,8 @@ public final class FetchRules {
     }
 
     /**
-     * A sentence for each client that a new policy takes keys from. The SO cannot read the keys, so it tries the labels and tags that
-     * the client and the policy name.
+     * Returns a warning for each client that can no longer fetch some keys under a new policy. The SO cannot read the
+     * keys, so this tests hypothetical keys with the labels and tags that the client and the policy name.
      */
     public static List<String> losses(Optional<PolicyDocument> before, PolicyDocument after, List<Client> clients) {
         return clients.stream()
@@ -96,7 +111,10 @@ public final class FetchRules {
                 .toList();
     }
 
-    /** What the rules take from a client if the policy changes, or its owners, or both. */
+    /**
+     * Describes keys that a client can no longer fetch after a change of the policy, of the client's owners, or of
+     * both. Returns empty if it finds none.
+     */
     public static Optional<String> loss(
             Optional<PolicyDocument> policyBefore, Fetcher before, PolicyDocument policyAfter, Fetcher after) {
         return examples(policyAfter, before.patterns, after.patterns)
@@ -109,13 +127,16 @@ public final class FetchRules {
                         + " (" + denial(policyAfter, after, example).orElseThrow() + ")");
     }
 
-    /** What the rules give to a client whose owners change. The policy may change with them. */
+    /**
+     * Describes the keys that a client can newly fetch after a change of its owners. The policy may change at the same
+     * time. Returns empty if the owners stay the same or nothing is gained.
+     */
     public static Optional<String> gain(
             PolicyDocument policyBefore, Fetcher before, PolicyDocument policyAfter, Fetcher after) {
         if (before.owners.equals(after.owners)) {
             return Optional.empty();
         }
-        // It names every example, because the requester chooses the patterns, and could put a harmless one first.
+        // Name every example, because the requester chooses the patterns and could put a harmless one first.
         Map<String, Example> gained = new LinkedHashMap<>();
         Stream.of(policyBefore, policyAfter)
                 .flatMap(policy -> examples(policy, after.patterns, after.patterns))
@@ -130,7 +151,10 @@ public final class FetchRules {
                                 Collectors.joining(", its ", "the client " + after.name + " can then fetch its ", "")));
     }
 
-    /** What a client loses by a change of its rights or patterns, or by its removal if {@code after} is empty. */
+    /**
+     * Describes the keys that a client can no longer fetch after a change of its rights or patterns, or after its
+     * removal if {@code after} is empty.
+     */
     public static Optional<String> loss(Client before, Optional<Client> after) {
         return loss(
                 before.name(),
@@ -138,7 +162,7 @@ public final class FetchRules {
                 after.map(FetchRules::fetchable).orElse(List.of()));
     }
 
-    /** What a client loses if the patterns of the keys that it may fetch change. */
+    /** Describes the keys that a client can no longer fetch after a change of its label patterns. */
     public static Optional<String> loss(String client, List<String> before, List<String> after) {
         List<String> lost = before.stream()
                 .filter(pattern -> !Glob.matchesAny(after, pattern))
@@ -156,12 +180,15 @@ public final class FetchRules {
         return client.rights().containsAll(List.of(Right.KMIP, Right.FETCH));
     }
 
-    /** At a fixed moment, so that every approver reads the same. */
+    /** Evaluates the policy for an example key. It uses a fixed time, so that every approver reads the same text. */
     private static Optional<String> denial(PolicyDocument policy, Fetcher client, Example example) {
         return denial(policy, client.requester(), example.key, USES_OF_HELD_KEYS::contains, Instant.EPOCH);
     }
 
-    /** Keys that match both lists of patterns. A pattern stands for the labels that it matches, since it matches itself. */
+    /**
+     * Returns hypothetical keys whose labels match both lists of patterns. A pattern matches itself, so it can serve as
+     * a sample of the labels that it matches.
+     */
     private static Stream<Example> examples(PolicyDocument policy, List<String> some, List<String> others) {
         List<Sample> samples = samples(
                         policy,
@@ -176,7 +203,10 @@ public final class FetchRules {
                                         new Example(new KeyFacts(tags, objectClass, sample.label), sample.patterns))));
     }
 
-    /** A label for each of a client's patterns, and for each overlap of one with a pattern of a rule. */
+    /**
+     * Returns a sample label for each of a client's patterns, and for each overlap between one of them and a rule's
+     * pattern.
+     */
     private static Stream<Sample> samples(PolicyDocument policy, List<String> patterns) {
         return Stream.concat(
                 patterns.stream().map(pattern -> new Sample(pattern, pattern)),

@@ -10,60 +10,85 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.ferrohsm.core.ck.Cka;
 
-/** The operations that a rule can cover. Policies and signed requests contain these names, so they must never change. */
+/**
+ * The operations that a policy decides on. Policies and signed requests contain these names, so they must never change.
+ */
 public enum GovernedOperation {
     SIGN,
     VERIFY,
     ENCRYPT,
     DECRYPT,
     DERIVE,
-    /** The key wraps another. */
+    /** The key wraps another key. */
     WRAP,
     UNWRAP,
     ENCAPSULATE,
     DECAPSULATE,
-    /** The key is wrapped by another. */
+    /** The key is wrapped by another key, or leaves the token as shares. */
     EXPORT,
-    /** The key goes into a digest (C_DigestKey). */
+    /** The key's value is hashed (C_DigestKey). */
     DIGEST,
     DESTROY,
-    /** The key gets other policy tags. Always decided by the policy's own quorum. */
+    /** The key's policy tags change. This always needs the administration quorum. */
     RETAG,
-    /** The token gets another policy. Always decided by the policy's own quorum. */
+    /** The token gets a new policy. This always needs the administration quorum. */
     POLICY,
-    /** Approvers come, go or change. Always decided by the policy's own quorum. */
+    /**
+     * Approvers, clients or issuers are added, removed or changed. Such a request always goes to the administration
+     * quorum.
+     */
     PEOPLE,
-    /** A use by the way of an emergency, or a restored backup, is looked at afterwards by those who should have approved it. */
+    /**
+     * A break-glass use or a restore from a backup is reviewed afterwards, by those who would normally have approved
+     * it.
+     */
     REVIEW,
-    /** A PIN is changed or reset. The administration quorum decides, if the policy says so. */
+    /**
+     * A PIN is changed or reset. This needs the administration quorum if the policy
+     * {@linkplain #isOptionalAdministration says so}.
+     */
     PIN,
-    /** The token is reinitialised, possibly with another profile. Decided like {@link #PIN}. */
+    /** The token is initialised again, possibly with another profile. It is decided like {@link #PIN}. */
     INITIALISE,
-    /** The token is written to a backup. Decided as {@link #PIN} is. */
+    /**
+     * The token is written to a backup. This needs the administration quorum only if the policy explicitly asks for it.
+     */
     BACKUP,
-    /** A seal of the store is added, rotated or removed. Always decided by the policy's own quorum. */
+    /** A seal of the store is added, rotated or removed. This always needs the administration quorum. */
     SEAL,
-    /** The key gets another state, or a new version. Always decided by the policy's own quorum. */
+    /** The key gets another state or a new version. This always needs the administration quorum. */
     STATE,
-    /** A client of the HTTP service replaces or retires a version. Decided as {@link #PIN} is. */
+    /** A client of the HTTP service replaces or retires a version of a key. It is decided like {@link #PIN}. */
     ROTATE,
-    /** The uses or dates of a key whose rules need approvals are changed. Decided as {@link #PIN} is. */
+    /**
+     * The permitted uses or the dates of a key change, and the key's rules ask for approvals. It is decided like
+     * {@link #PIN}.
+     */
     ATTRIBUTES,
-    /** Several things in the token change together, as a text says. Always decided by the policy's own quorum. */
+    /**
+     * Several parts of the token's configuration change together, as with {@code ferrohsm apply}. This always needs the
+     * administration quorum.
+     */
     CHANGE,
-    /** The key is handed to the client that it is held for. */
+    /** A KMIP client fetches the value of a key that is held for it. */
     FETCH,
-    /** A protected key's certificate is stored or replaced. Administered by a policy of format 2. */
+    /**
+     * A protected key's certificate is stored or replaced. From policy format 2 on, this needs the administration
+     * quorum unless the policy excepts it.
+     */
     CERTIFICATE,
-    /** A client that can fetch keys gets a credential, or an identity moves to another client. Decided like {@link #CERTIFICATE}. */
+    /**
+     * A client that can fetch keys gets a credential, or an identity moves to another client. It is decided like
+     * {@link #CERTIFICATE}.
+     */
     CREDENTIAL,
-    /** The SO trusts a wrapping key or a certificate. Decided like {@link #CERTIFICATE}. */
+    /** The SO marks a wrapping key or a certificate as trusted. It is decided like {@link #CERTIFICATE}. */
     TRUST,
-    /** The SO gives a key a template for the keys that come from it. Decided like {@link #CERTIFICATE}. */
+    /** The SO gives a key a template for the keys that are made with it. It is decided like {@link #CERTIFICATE}. */
     TEMPLATE,
-    /** Old records of the audit log move to an archive. Decided like {@link #CERTIFICATE}. */
+    /** Old records of the audit log move to a log archive. It is decided like {@link #CERTIFICATE}. */
     PRUNE,
-    /** The token's time is set back. Always decided by the policy's own quorum. */
+    /** The token's time is set back. This always needs the administration quorum. */
     TIME;
 
     private static final Map<Long, GovernedOperation> USES = Map.of(
@@ -77,12 +102,12 @@ public enum GovernedOperation {
             Cka.CKA_ENCAPSULATE, ENCAPSULATE,
             Cka.CKA_DECAPSULATE, DECAPSULATE);
 
-    /** The use of a key that an attribute permits. */
+    /** Returns the operation that a usage attribute, such as CKA_SIGN, permits. */
     public static GovernedOperation ofUse(long attribute) {
         return Objects.requireNonNull(USES.get(attribute), () -> Cka.name(attribute));
     }
 
-    /** The attribute that permits it, empty where none does. */
+    /** Returns the usage attribute that permits this operation, or empty if there is none. */
     public OptionalLong use() {
         return USES.entrySet().stream()
                 .filter(use -> use.getValue() == this)
@@ -90,12 +115,12 @@ public enum GovernedOperation {
                 .findFirst();
     }
 
-    /** Whether it has a message that a module can know. */
+    /** Whether the operation has input data that a policy module can be shown. */
     public boolean hasMessage() {
         return this == SIGN || this == ENCRYPT || this == DECRYPT;
     }
 
-    /** Whether the policy's own quorum decides, whatever the rules say. */
+    /** Whether the operation always needs the administration quorum, whatever the rules say. */
     public boolean isAdministration() {
         return this == RETAG
                 || this == POLICY
@@ -108,8 +133,12 @@ public enum GovernedOperation {
     }
 
     /**
-     * Whether the policy's own quorum decides, if a policy of format 1 lists it, or one of format 2 does not except it. That is
-     * the default, so an operation that is added later needs approval under every policy of format 2.
+     * Whether the policy chooses if the operation needs the administration quorum. It does if a policy of format 1
+     * lists it, or if one of a later format does not except it. Backups are free unless the policy asks for their
+     * approval.
+     *
+     * <p>Every operation that is not classified otherwise is of this kind, so one that is added later needs approval
+     * under every policy of format 2 or later.
      */
     public boolean isOptionalAdministration() {
         return !isAdministration() && !isDecidedByRules();
@@ -119,12 +148,15 @@ public enum GovernedOperation {
         return USES.containsValue(this) || this == EXPORT || this == DIGEST || this == DESTROY || this == FETCH;
     }
 
-    /** Whether a policy of format 1 can list it. The others are free there, and release 1.0.0 does not know their names. */
+    /**
+     * Whether a policy of format 1 can list the operation under {@code administration}. The other optional operations
+     * need no approval in that format, and release 1.0.0 does not know their names.
+     */
     boolean isListedInFormat1() {
         return this == PIN || this == INITIALISE || this == BACKUP || this == ROTATE || this == ATTRIBUTES;
     }
 
-    /** The operation that the administration of a policy calls {@code name}. */
+    /** Finds an operation by a name that a policy's {@code administration} can list or except. */
     static Optional<GovernedOperation> optionalAdministration(String name) {
         return Arrays.stream(values())
                 .filter(GovernedOperation::isOptionalAdministration)
@@ -132,7 +164,10 @@ public enum GovernedOperation {
                 .findFirst();
     }
 
-    /** The operation that a policy calls {@code name}; administration has no rules. */
+    /**
+     * Finds an operation by a name that a rule can list. Administrative operations are not found, because rules do not
+     * cover them.
+     */
     public static Optional<GovernedOperation> named(String name) {
         return Arrays.stream(values())
                 .filter(GovernedOperation::isDecidedByRules)
@@ -140,7 +175,7 @@ public enum GovernedOperation {
                 .findFirst();
     }
 
-    /** The name that people write. */
+    /** Returns the name as it is written in a policy. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

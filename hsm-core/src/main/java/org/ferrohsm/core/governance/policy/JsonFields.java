@@ -18,9 +18,11 @@ import org.ferrohsm.core.text.Spelling;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a JSON object, taken one by one until none is left: what is not taken is refused, as is a name that stands
- * twice. Every refusal names the line. Jackson's streaming parser alone is used: a program that opens a governed token
- * loads no more than that.
+ * A strict reader for the fields of a JSON object. Reading a field removes it, so that the caller can refuse any that
+ * are left. A duplicate name is refused too, and every error about a field names its line.
+ *
+ * <p>It uses only Jackson's streaming parser, so that a program which opens a token with a policy loads no more of
+ * Jackson than that.
  */
 public final class JsonFields {
     private static final Map<Class<?>, String> TYPES = Map.of(
@@ -32,7 +34,10 @@ public final class JsonFields {
             "a list",
             JsonFields.class,
             "an object");
-    /** Jackson ends some messages with a parser option, which the author of a policy cannot set. */
+    /**
+     * Matches the advice to enable a parser option, with which Jackson ends some messages. It is removed, because the
+     * author of a policy cannot set such options.
+     */
     private static final String PARSER_ADVICE = " \\(not recognized as one.*|: enable `.*";
 
     private final int line;
@@ -46,9 +51,9 @@ public final class JsonFields {
     }
 
     /**
-     * The object that {@code saved} is.
+     * Parses a JSON object. {@code what} names the document in error messages.
      *
-     * @throws HsmException ARGUMENTS_BAD
+     * @throws HsmException ARGUMENTS_BAD if the input is not exactly one valid JSON object
      */
     public static JsonFields parse(byte[] saved, String what) {
         byte[] json = PastedJson.withoutTrailingBlanks(saved);
@@ -113,12 +118,12 @@ public final class JsonFields {
         return line;
     }
 
-    /** The names that have not been taken yet, in the order of the document. */
+    /** Returns the names of the fields that have not been read yet, in the order of the document. */
     public List<String> names() {
         return List.copyOf(fields.keySet());
     }
 
-    /** The line of a field, or of the object if it has no such field. */
+    /** Returns the line of a field, or the line of the object if it has no such field. */
     public int line(String field) {
         return lines.getOrDefault(field, line);
     }
@@ -147,22 +152,25 @@ public final class JsonFields {
         return take(name, JsonFields.class);
     }
 
-    /** The texts of a list, none if it is absent. */
+    /** Reads a list of strings. An absent field gives an empty list. */
     public List<String> texts(String name) {
         return elements(name, String.class);
     }
 
-    /** A text, or the texts of a list. */
+    /** Reads a field that is either one string or a list of strings. */
     public List<String> oneOrMoreTexts(String name) {
         return fields.get(name) instanceof List<?> ? texts(name) : List.of(text(name));
     }
 
-    /** The objects of a list, none if it is absent. */
+    /** Reads a list of objects. An absent field gives an empty list. */
     public List<JsonFields> objects(String name) {
         return elements(name, JsonFields.class);
     }
 
-    /** Refuses other fields before any is read: a misspelt name is also a missing one, but says more. */
+    /**
+     * Refuses any field that is not in {@code known}. Call it before reading fields: a misspelt name is then reported
+     * as unknown, which helps more than reporting the right name as missing.
+     */
     public void allowOnly(String... known) {
         for (String name : fields.keySet()) {
             if (!List.of(known).contains(name)) {
@@ -178,12 +186,12 @@ public final class JsonFields {
         }
     }
 
-    /** A refusal that names the line. */
+    /** Returns an error that names the line of this object. */
     public HsmException wrong(String why) {
         return wrongAt(line, why);
     }
 
-    /** A refusal that names the line of one field. */
+    /** Returns an error that names the line of one field. */
     public HsmException wrong(String field, String why) {
         return wrongAt(line(field), why);
     }

@@ -15,8 +15,8 @@ import org.ferrohsm.core.ck.Cko;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The combination of a policy's rules for one call: everything that the call does must be allowed, on the strictest terms of all
- * rules.
+ * Evaluates a policy's rules for one call. Every operation that the call performs must be allowed, and the strictest
+ * terms of all matching rules apply.
  */
 final class Judgement {
     private final PolicyDocument policy;
@@ -25,7 +25,7 @@ final class Judgement {
     private final Predicate<String> isInGroup;
     private final Instant now;
 
-    /** The rules that cover the call, each with why. */
+    /** The rules that cover the call, each with the text that explains why it applies. */
     private final Map<PolicyRule, String> reasons = new LinkedHashMap<>();
 
     private final Set<UseLimit> limits = new LinkedHashSet<>();
@@ -45,7 +45,7 @@ final class Judgement {
         this.now = now;
     }
 
-    /** The decision on all that a call does. */
+    /** Decides on a call, given all the operations that it performs. */
     Decision of(List<Ask> asks) {
         for (Ask ask : asks) {
             Optional<String> refusal = refusal(ask);
@@ -63,7 +63,10 @@ final class Judgement {
         return questions.isEmpty() ? decision : new Decision.AsksModules(List.copyOf(questions), decision);
     }
 
-    /** Why one thing is not allowed; empty where it is, perhaps on terms. */
+    /**
+     * Returns why one operation is denied. If it is allowed, this returns empty and collects the limits and approvals
+     * that its rules demand.
+     */
     private Optional<String> refusal(Ask ask) {
         List<PolicyRule> covering = policy.rules().stream()
                 .filter(rule -> rule.covers(ask.operation(), ask.key()))
@@ -93,8 +96,9 @@ final class Judgement {
     }
 
     /**
-     * Whether the default speaks of something that another function gives. The MACs and derivations that follow from a cipher are
-     * left to rules that name them: else who allows to encrypt would have to allow them too.
+     * Whether the policy's default applies to an operation that the call only implies. It does not apply to the MACs
+     * and derivations that can be computed with a cipher: only rules that name them do. Otherwise a policy that allows
+     * encryption would have to allow those too.
      */
     private static boolean isWhatIsMeant(Ask ask) {
         return switch (ask.operation()) {
@@ -122,13 +126,17 @@ final class Judgement {
     }
 
     /**
-     * What the rules for its uses say of a key that leaves. They do not hold for it elsewhere: where a rule names its export that
-     * is meant, and takes the persons that its uses take; else nothing may be lost.
+     * Applies the rules for one use of a key to a call that exports or fetches the key, after which they can no longer
+     * be enforced. Returns why the call is denied, or empty.
+     *
+     * <p>If a rule names the export or the fetch, the loss of control is intended, and the call needs the approvals
+     * that the use would need. Otherwise the call must also meet the rules' conditions, and is denied if it would evade
+     * a limit or a restriction of formats. In both cases a rule with a module denies it, unless the key is being split.
      */
     private Optional<String> leaves(Ask ask, List<PolicyRule> covering) {
         GovernedOperation way = ask.why() == Ask.Why.FETCHED ? GovernedOperation.FETCH : GovernedOperation.EXPORT;
         boolean named = policy.covers(way, ask.key());
-        // A rule for "fetch" takes the place of those for "export".
+        // If a rule covers "fetch", the rules for "export" do not apply to the fetch.
         if (named && ask.operation() == GovernedOperation.EXPORT) {
             return Optional.empty();
         }
@@ -150,10 +158,14 @@ final class Judgement {
         return Optional.empty();
     }
 
-    /** Notes the question for a rule's module, or says why there can be none: a module sees only the call itself. */
+    /**
+     * Collects the question for a rule's module, or returns why the module cannot decide. A module sees only the
+     * operation that was called, and not those that it implies.
+     */
     private Optional<String> consult(Ask ask, PolicyRule rule) {
         RuleModule module = rule.module();
-        // It goes on judging every signature of a split key. The quorum that approves the split could remove it anyway.
+        // The module still decides on every signature of a split key, and the quorum that approves the split could
+        // remove the module anyway.
         if (module == null || ask.why() == Ask.Why.SPLIT) {
             return Optional.empty();
         }
@@ -161,7 +173,8 @@ final class Judgement {
             questions.add(new Decision.Question(rule, module, ask));
             return module.objection(ask.operation(), mechanism);
         }
-        // Each of these two gives the other, so a rule for both would allow neither.
+        // Decrypting and unwrapping imply each other, so the question about one counts for the other. Otherwise a rule
+        // that covers both would allow neither.
         boolean isAsked = opens(ask)
                 && questions.stream()
                         .anyMatch(question -> question.rule().equals(rule)

@@ -13,7 +13,7 @@ import org.ferrohsm.core.ck.Cko;
  * @param label CKA_LABEL, empty if there is none
  */
 public record KeyFacts(Set<String> tags, long objectClass, String label) {
-    /** The name that policies have for a class of keys; empty for others. */
+    /** Returns the name that policies use for the key's class, or an empty string if the object is not a key. */
     String className() {
         if (objectClass == Cko.CKO_PRIVATE_KEY) {
             return "private-key";

@@ -11,18 +11,21 @@ import java.util.stream.Collectors;
 import org.ferrohsm.core.ck.Ckm;
 
 /**
- * The formats that a policy lets one key sign.
+ * The signature formats that a policy allows one key to sign.
  *
- * @param rules those for signing with the key that have {@code formats}
+ * @param rules the rules that cover signing with the key and have {@code formats}
  */
 public record KeyFormats(Set<SignedFormat> allowed, List<PolicyRule> rules) {
-    /** Those of a key that nothing limits. */
+    /** The formats of a key without a restriction. */
     public static final KeyFormats ANY = new KeyFormats(Set.of(SignedFormat.values()), List.of());
 
-    /** Those of a key that its OpenPGP certificate limits. */
+    /** The formats of a protected key that has an OpenPGP certificate, if no rule lists formats. */
     public static final KeyFormats OPENPGP = new KeyFormats(Set.of(SignedFormat.OPENPGP), List.of());
 
-    /** {@code hasOpenPgpCertificate} is asked only if the answer depends on it. */
+    /**
+     * Determines the formats that a policy allows a key. {@code hasOpenPgpCertificate} is called only if the answer
+     * depends on it.
+     */
     public static KeyFormats of(PolicyDocument policy, KeyFacts key, BooleanSupplier hasOpenPgpCertificate) {
         if (!policy.administersEverything()) {
             return ANY;
@@ -39,8 +42,9 @@ public record KeyFormats(Set<SignedFormat> allowed, List<PolicyRule> rules) {
     }
 
     /**
-     * Whether an external mu would get round the limit. The token cannot see that one is of a certificate, so approvers must check each,
-     * unless a rule accepts the mechanism by name.
+     * Whether signing an ML-DSA external mu would evade the restriction. The token cannot see whether a mu was computed
+     * from a certificate. So a key that may not sign X.509 takes one only if approvers check each signature, or a rule
+     * lists the mechanism by name.
      */
     public boolean isEvadedByMu(PolicyDocument policy, KeyFacts key) {
         return !allowed.contains(SignedFormat.X509)
@@ -54,14 +58,14 @@ public record KeyFormats(Set<SignedFormat> allowed, List<PolicyRule> rules) {
         return allowed.size() < SignedFormat.values().length;
     }
 
-    /** Whether the key may sign what counts as each of these. */
+    /** Whether the key may sign at least one of these formats. */
     public boolean allowsOneOf(Set<SignedFormat> formats) {
         return !Collections.disjoint(allowed, formats);
     }
 
     /**
-     * The kinds of signature that verifiers could be given from this key. If there are several, an approval of one can yield another.
-     * A format that no rule names counts only if the key has a certificate for it.
+     * Returns the kinds of signature that verifiers could be given from this key. If there are several, the approval of
+     * one kind can yield another. A format that no rule names counts only if the key has a certificate for it.
      */
     public Set<SignedFormat> kinds(boolean hasOpenPgpCertificate, boolean isAuthority) {
         Set<SignedFormat> kinds = EnumSet.noneOf(SignedFormat.class);
@@ -80,7 +84,7 @@ public record KeyFormats(Set<SignedFormat> allowed, List<PolicyRule> rules) {
         return kinds;
     }
 
-    /** The limit and its cause, as a part of a sentence. */
+    /** Describes the restriction and its cause, for use inside a sentence. */
     public String inWords() {
         String limit = allowed.isEmpty() ? "can sign no format" : "makes only " + SignedFormat.inWords(allowed);
         return rules.isEmpty()

@@ -11,19 +11,25 @@ import org.ferrohsm.core.text.Glob;
 /**
  * The keys that a rule selects. A key must match each of the three criteria that is not empty.
  *
- * @param tags one of these tags
- * @param classes one of these classes: {@code private-key}, {@code secret-key}, {@code public-key}
- * @param labels a label like one of these, where {@code *} stands for any characters
+ * @param tags the key must have one of these tags
+ * @param classes the key must have one of these classes: {@code private-key}, {@code secret-key}, {@code public-key}
+ * @param labels the key's label must match one of these patterns, in which {@code *} stands for any characters
  */
 record KeyMatch(Set<String> tags, Set<String> classes, List<String> labels) {
     static final Set<String> CLASSES = Set.of("private-key", "secret-key", "public-key");
 
-    /** Whether it also fits every key that is made of one that it fits, since that has the same tags. */
+    /**
+     * Whether this selects keys by tags alone. It then also selects every key that is made from a selected key, because
+     * such a key inherits the tags.
+     */
     boolean followsTags() {
         return !tags.isEmpty() && classes.isEmpty() && labels.isEmpty();
     }
 
-    /** For each of its tags and labels, a private and a secret key that have nothing else. A pattern stands for itself. */
+    /**
+     * Returns hypothetical keys that this selects: a private and a secret key for each combination of one tag and one
+     * label. A pattern serves as its own label.
+     */
     Stream<KeyFacts> examples() {
         Stream<Set<String>> each =
                 tags.isEmpty() ? Stream.of(Set.of()) : tags.stream().sorted().map(Set::of);

@@ -21,13 +21,14 @@ import org.ferrohsm.crypto.object.PolicyTags;
 /**
  * A rule for how long keys stay in each state.
  *
- * @param tags the keys with one of these tags, or all keys if it is empty. Not labels, which anybody can change
- * @param hold why the keys must not be destroyed
- * @param forbidsRecovery whether no backup brings one of the keys back into the running store
+ * @param tags the rule covers keys with one of these tags, or all keys if the set is empty. It cannot select by label,
+ *     because anybody can change a label
+ * @param hold why the keys must not be destroyed; empty if they may be
+ * @param forbidsRecovery whether it is forbidden to recover one of the keys from a backup into the running store
  */
 public record LifecycleRule(
         Set<String> tags, Map<Term, Duration> terms, Optional<String> hold, boolean forbidsRecovery) {
-    /** Applies where no rule does. */
+    /** The rule without any terms, which applies to a key that no rule covers. */
     public static final LifecycleRule NONE = new LifecycleRule(Set.of(), Map.of(), Optional.empty(), false);
 
     private static final LifecycleRule KMIP_TRASH =
@@ -38,7 +39,7 @@ public record LifecycleRule(
         ROTATE_AFTER,
         ARCHIVE_AFTER,
         TRASH_AFTER,
-        /** The shortest stay in the trash. */
+        /** The minimum time that a key stays in the trash. */
         TRASH,
         PURGE_AFTER;
 
@@ -48,14 +49,16 @@ public record LifecycleRule(
         }
     }
 
-    /** What applies to an object in a token that may have no policy. */
+    /** Returns the combined lifecycle rules for an object. {@code policy} is empty if the token has none. */
     public static LifecycleRule of(Optional<PolicyDocument> policy, AttributeSet key) {
         return of(policy.map(PolicyDocument::lifecycle).orElse(List.of()), key);
     }
 
     /**
-     * All rules that cover a key, combined. A KMIP client remembers its key's id, and loses its data with the key. So only a rule that
-     * names a tag takes such a key out of use, or shortens its 30 days in the trash.
+     * Combines all rules that cover a key.
+     *
+     * <p>A KMIP client remembers its key's id, and loses its data if the key is lost. So only a rule that names a tag
+     * can take a KMIP key out of use, or shorten its 30 days in the trash.
      */
     static LifecycleRule of(List<LifecycleRule> rules, AttributeSet key) {
         Set<String> tags = PolicyTags.of(key);
@@ -81,7 +84,7 @@ public record LifecycleRule(
         return tags.isEmpty() || !Collections.disjoint(tags, keyTags);
     }
 
-    /** Both rules together: the key is rotated at the earlier time, and kept until the later one. */
+    /** Combines two rules: the key is rotated after the shorter time, and kept for the longer one. */
     LifecycleRule and(LifecycleRule other) {
         Map<Term, Duration> both = new HashMap<>(terms);
         other.terms.forEach((term, duration) -> both.merge(
@@ -97,7 +100,10 @@ public record LifecycleRule(
         return Optional.ofNullable(terms.get(term));
     }
 
-    /** Why a key may not go to the trash or, if it is there, be purged; empty if it may. */
+    /**
+     * Returns why a key may not be moved to the trash or, if it is already there, be purged. It is empty if that is
+     * allowed.
+     */
     public Optional<String> objection(AttributeSet key, Instant now) {
         if (hold.isPresent()) {
             return Optional.of("the policy has put the key on hold: " + hold.get());

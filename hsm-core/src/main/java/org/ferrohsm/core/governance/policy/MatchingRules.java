@@ -13,8 +13,8 @@ import org.ferrohsm.core.text.Glob;
 /**
  * The rules that select a key, and what they demand together.
  *
- * @param own those that select it for certain
- * @param possible those that may select it, which are the same if the key is known
+ * @param own the rules that certainly select the key
+ * @param possible the rules that may select the key. For a known key, these equal {@code own}
  */
 public record MatchingRules(List<PolicyRule> own, List<PolicyRule> possible, boolean allowsByDefault) {
     public static MatchingRules of(PolicyDocument policy, KeyFacts key) {
@@ -23,7 +23,10 @@ public record MatchingRules(List<PolicyRule> own, List<PolicyRule> possible, boo
         return new MatchingRules(rules, rules, policy.allowsByDefault());
     }
 
-    /** For each way in which rules with approvals select keys, what can be said without seeing those keys. */
+    /**
+     * Returns the matching rules for each distinct key selector of the rules with approvals. This shows what the policy
+     * demands of those keys without reading any key.
+     */
     public static List<MatchingRules> underQuorum(PolicyDocument policy) {
         return withApprovals(policy.rules())
                 .map(PolicyRule::keys)
@@ -57,7 +60,7 @@ public record MatchingRules(List<PolicyRule> own, List<PolicyRule> possible, boo
         return rules.stream().filter(rule -> rule.possibleApprovals().findAny().isPresent());
     }
 
-    /** The operations for which its own rules can ask for approval, at least through a module. */
+    /** Returns the operations for which the rules in {@code own} can ask for approval, directly or through a module. */
     public Set<GovernedOperation> underQuorum() {
         Set<GovernedOperation> operations = EnumSet.noneOf(GovernedOperation.class);
         withApprovals(own).forEach(rule -> operations.addAll(rule.operations()));
@@ -68,7 +71,7 @@ public record MatchingRules(List<PolicyRule> own, List<PolicyRule> possible, boo
         return own.stream().flatMap(rule -> rule.keys().tags().stream());
     }
 
-    /** Patterns, in which {@code *} stands for any characters. */
+    /** Returns the label patterns of the rules in {@code own}, in which {@code *} stands for any characters. */
     public Stream<String> labels() {
         return own.stream().flatMap(rule -> rule.labels().stream());
     }
@@ -82,7 +85,10 @@ public record MatchingRules(List<PolicyRule> own, List<PolicyRule> possible, boo
                 || (!allowsByDefault && covering(operation).findAny().isEmpty());
     }
 
-    /** What approvers are always asked, whatever a module says; empty if nothing, or if the operation is denied. */
+    /**
+     * Returns the approval that an operation always needs, whatever a module answers. It is empty if none is needed, or
+     * if the operation is denied.
+     */
     public Optional<ApprovalTerms> terms(GovernedOperation operation) {
         return denies(operation)
                 ? Optional.empty()
@@ -91,12 +97,15 @@ public record MatchingRules(List<PolicyRule> own, List<PolicyRule> possible, boo
                         .reduce(ApprovalTerms::and);
     }
 
-    /** Whether one account can do it without anybody's approval. */
+    /** Whether a single account can perform the operation without anybody's approval. */
     public boolean leavesOpen(GovernedOperation operation) {
         return !denies(operation) && terms(operation).isEmpty();
     }
 
-    /** Whether a rule asks for approval of the operation by a tag, which follows the key into its copies and derived keys. */
+    /**
+     * Whether a rule that selects by tag asks for approval of the operation. Unlike a label, a tag is inherited by a
+     * key's copies and derived keys.
+     */
     public boolean asksByTag(GovernedOperation operation) {
         return covering(operation)
                 .anyMatch(rule -> rule.approval() != null && !rule.keys().tags().isEmpty());

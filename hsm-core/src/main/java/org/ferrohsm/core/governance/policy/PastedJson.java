@@ -12,13 +12,19 @@ import java.util.stream.Collectors;
 import org.ferrohsm.core.secret.UnicodeForms;
 import org.ferrohsm.core.text.TextLines;
 
-/** JSON that has been through a web page, a chat or a word processor. */
+/**
+ * Handles JSON that was copied from a web page, a chat or a word processor, and may have gained invisible or
+ * typographic characters.
+ */
 final class PastedJson {
     private PastedJson() {}
 
-    /** No string can span a line's end, so this changes no value. Line numbers stay. */
+    /**
+     * Removes blanks from the end of each line. This changes no value, because a JSON string cannot span lines, and it
+     * keeps the line numbers.
+     */
     static byte[] withoutTrailingBlanks(byte[] json) {
-        // UTF-16, which the parser recognises by itself, has zero bytes.
+        // Leave UTF-16 alone. It has zero bytes, and the parser detects it by itself.
         if (!UnicodeForms.isUtf8(json) || (json.length > 1 && (json[0] == 0 || json[1] == 0))) {
             return json;
         }
@@ -28,7 +34,10 @@ final class PastedJson {
                 .getBytes(UTF_8);
     }
 
-    /** Names the first character of a line that is outside both ASCII and strings. It may look like a blank or a quote. */
+    /**
+     * Returns an error message about the first non-ASCII character of a line that is outside any string. Such a
+     * character may look like a blank or a quote.
+     */
     static Optional<String> strayCharacter(byte[] json, int line) {
         if (line < 1 || !UnicodeForms.isUtf8(json)) {
             return Optional.empty();

@@ -16,12 +16,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * One thing in which two policies differ.
+ * One difference between two policies.
  *
- * @param change added, removed or changed
- * @param what a rule's name, or format, default, administration or lifecycle
- * @param line where the rule begins in the document that has it; 0 if it is no rule
- * @param details such as {@code approvals 2 → 1 of release}; all the terms of what is added or removed
+ * @param change "added", "removed" or "changed"
+ * @param what a rule's name, or one of "format", "default", "administration" and "lifecycle"
+ * @param line the line on which the rule begins in the document that has it; 0 if this is not about a rule
+ * @param details the changed settings, such as {@code approvals 2 → 1 of release}; all settings if the whole part is
+ *     added or removed
  */
 public record PolicyDifference(String change, String what, int line, List<String> details) {
     private static final String NONE = "(none)";
@@ -29,7 +30,7 @@ public record PolicyDifference(String change, String what, int line, List<String
     private static final String APPROVALS = "approvals";
     private static final Pattern ONE_GROUP = Pattern.compile("([0-9]+) of (\\S+) → ([0-9]+) of \\2");
 
-    /** A setting in words. One that has its default is only shown where it changes. */
+    /** One setting in words. A setting that has its default value is shown only if it changes. */
     private record Term(String name, String value, boolean isDefault) {
         static Term of(String name, Collection<?> values, String otherwise) {
             return values.isEmpty()
@@ -50,12 +51,15 @@ public record PolicyDifference(String change, String what, int line, List<String
         }
     }
 
-    /** For example {@code rule release}. */
+    /** Names the part that differs, such as {@code rule release}. */
     public String title() {
         return line == 0 ? what : "rule " + what;
     }
 
-    /** What a policy changes; without one before it, all that it says. The versions are not compared. */
+    /**
+     * Lists the differences between two policies. If {@code before} is empty, all of {@code after} is listed as added.
+     * The version numbers are not compared.
+     */
     public static List<PolicyDifference> between(Optional<PolicyDocument> before, PolicyDocument after) {
         List<PolicyDifference> all = new ArrayList<>();
         if (after.administersEverything()
@@ -113,7 +117,7 @@ public record PolicyDifference(String change, String what, int line, List<String
         }
     }
 
-    /** These rules have no names, so one that changes is removed and added. */
+    /** Compares the lifecycle rules. They have no names, so a changed rule is shown as one removed and one added. */
     private static void compareLifecycles(
             List<PolicyDifference> all, List<LifecycleRule> before, List<LifecycleRule> after) {
         List<String> details = new ArrayList<>();
@@ -232,7 +236,9 @@ public record PolicyDifference(String change, String what, int line, List<String
         return texts.stream().map(PolicyDifference::quoted).toList();
     }
 
-    /** Free text that ends where its quotes do. */
+    /**
+     * Puts free text in double quotes, and escapes backslashes and quotes so that the text cannot close the quotation.
+     */
     public static String quoted(String text) {
         return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }

@@ -21,15 +21,16 @@ import org.ferrohsm.core.text.Glob;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The policy of a token (docs/spec/policy.md).
+ * The parsed policy of a token (docs/spec/policy.md).
  *
  * @param format the version of the format, from 1 to 3
- * @param version its number, higher than that of the one before
- * @param allowsByDefault whether what no rule covers may happen
- * @param administration by whom it is approved that policy, approvers or tags change
- * @param administered what else takes that approval
- * @param rules in the order of the document
- * @param lifecycle how long keys stay in each state
+ * @param version the policy's own version number, which must be higher than that of the policy that it replaces
+ * @param allowsByDefault whether an operation that no rule covers is allowed
+ * @param administration the approval that administrative acts need, such as changes of the policy, the approvers or
+ *     tags
+ * @param administered the optional administrative operations that also need that approval
+ * @param rules the rules, in the order of the document
+ * @param lifecycle the rules for how long keys stay in each state
  */
 public record PolicyDocument(
         int format,
@@ -43,15 +44,21 @@ public record PolicyDocument(
     /** The first format in which {@code accounts} can name groups of people and of clients. */
     public static final int WITH_GROUPS = 3;
 
-    /** How {@code accounts} names the people of a group, before the group's name. */
+    /** The prefix by which an entry in {@code accounts} names a group of people. */
     public static final String GROUP = "group:";
 
-    /** Whether it has format 2 or later, in which every administrative act needs the quorum unless the policy excepts it. */
+    /**
+     * Whether the policy has format 2 or later, in which every administrative act needs the administration quorum
+     * unless the policy excepts it.
+     */
     public boolean administersEverything() {
         return format >= 2;
     }
 
-    /** What its {@code except} names. Empty for format 1, which lists what is administered. */
+    /**
+     * Returns the operations that the administration's {@code except} lists. It is empty for format 1, which lists the
+     * operations that need approval instead.
+     */
     public List<GovernedOperation> excepted() {
         return Stream.of(GovernedOperation.values())
                 .filter(operation -> administersEverything() && operation.isOptionalAdministration())
@@ -60,13 +67,13 @@ public record PolicyDocument(
     }
 
     /**
-     * What is said of a call. Every rule that covers something that it does must be satisfied: the strictest wins.
+     * Decides on a call. Every rule that covers one of the call's operations must be satisfied, so the strictest wins.
      *
-     * @param asks what happens to which key
-     * @param mechanism CKM_*, null where there is none
+     * @param asks the operations that the call performs, each with its key
+     * @param mechanism the CKM_* value; null if there is none
      * @param requester who asks
-     * @param isInGroup whether the requester has logged in as a person of this group
-     * @param now by the wall clock
+     * @param isInGroup tests whether the requester has logged in as a person in a given group
+     * @param now the time by the wall clock
      */
     public Decision decide(
             List<Ask> asks, @Nullable Long mechanism, RequesterId requester, Predicate<String> isInGroup, Instant now) {
@@ -89,12 +96,15 @@ public record PolicyDocument(
         return new Judgement(this, mechanism, requester, isInGroup, now).of(asks);
     }
 
-    /** The same for a client, or for anybody else who is in no group. */
+    /** Decides on a call of a requester who is in no group, such as a client. */
     public Decision decide(List<Ask> asks, @Nullable Long mechanism, RequesterId requester, Instant now) {
         return decide(asks, mechanism, requester, group -> false, now);
     }
 
-    /** Whether a rule's {@code accounts} lets somebody ask. Earlier formats take every word as it is, as their approvers did. */
+    /**
+     * Whether a rule's {@code accounts} admits a requester. Before format 3, entries are compared literally and not
+     * read as groups or patterns, because that is how the policy's approvers understood them.
+     */
     public boolean admits(PolicyRule rule, RequesterId requester, Predicate<String> isInGroup) {
         if (rule.accounts().isEmpty() || requester.isAmong(rule.accounts())) {
             return true;
@@ -106,7 +116,10 @@ public record PolicyDocument(
                                 .isPresent());
     }
 
-    /** Why a client can never do an operation with a key, whatever the mechanism and the time; empty if it can. */
+    /**
+     * Returns why a client can never perform an operation with a key, whatever the mechanism and the time. It is empty
+     * if the client can.
+     */
     public Optional<String> bars(RequesterId client, GovernedOperation operation, KeyFacts key) {
         if (!allowsByDefault && !covers(operation, key)) {
             return Optional.of("no rule covers that, and the default is to deny");
@@ -118,7 +131,7 @@ public record PolicyDocument(
                         + (rule.deny() ? " forbids it" : " lacks " + client.account() + " in its \"accounts\""));
     }
 
-    /** The groups of people that it names, as voters or as those who can ask. */
+    /** Returns the groups of people that the policy names, in quorums or in {@code accounts}. */
     public Set<String> groups() {
         Set<String> groups = new TreeSet<>();
         quorums().keySet().forEach(quorum -> groups.addAll(quorum.counts().keySet()));
@@ -128,12 +141,12 @@ public record PolicyDocument(
         return groups;
     }
 
-    /** The decision for a key that is out of use: the administration must approve as well. */
+    /** Tightens a decision for a key that is out of use: the administration quorum must approve as well. */
     public Decision forRecovery(Decision ordinary) {
         return ordinary.withAdministration(administration, "the key is out of use, so the policy's own quorum decides");
     }
 
-    /** The SHA-256 of each module, with the first rule that names it. */
+    /** Returns the SHA-256 of each module, with the first rule that names it. */
     public Map<String, PolicyRule> modules() {
         Map<String, PolicyRule> modules = new LinkedHashMap<>();
         for (PolicyRule rule : rules) {
@@ -150,7 +163,7 @@ public record PolicyDocument(
         return LifecycleRule.of(lifecycle, key);
     }
 
-    /** Every tag that a rule mentions. */
+    /** Returns every tag that a rule or a lifecycle rule mentions. */
     public Set<String> tags() {
         Set<String> tags = new TreeSet<>();
         rules.forEach(rule -> tags.addAll(rule.keys().tags()));
@@ -158,12 +171,15 @@ public record PolicyDocument(
         return tags;
     }
 
-    /** Whether a rule, and not just the default, says something about an operation with a key. */
+    /** Whether a rule, rather than the default, decides on an operation with a key. */
     public boolean covers(GovernedOperation operation, KeyFacts key) {
         return rules.stream().anyMatch(rule -> rule.covers(operation, key));
     }
 
-    /** What the rules that cover an operation with a key can ask of approvers, all together. */
+    /**
+     * Combines all approvals that the rules for an operation with a key can demand, including those that their modules
+     * can ask for.
+     */
     public Optional<ApprovalTerms> approvalFor(GovernedOperation operation, KeyFacts key) {
         return rules.stream()
                 .filter(rule -> rule.covers(operation, key))
@@ -171,17 +187,17 @@ public record PolicyDocument(
                 .reduce(ApprovalTerms::and);
     }
 
-    /** Whether the decision on a signature with a key can let its caller fetch it again. */
+    /** Whether a rule for signing with this key lets the caller fetch an approved signature again. */
     public boolean mayKeepSignatures(KeyFacts key) {
         return rules.stream().anyMatch(rule -> rule.keepsSignatures() && rule.covers(GovernedOperation.SIGN, key));
     }
 
-    /** Whether a rule asks for approval of an operation with a key, whatever a module says. */
+    /** Whether a rule demands approval of an operation with a key, whatever a module answers. */
     public boolean alwaysAsks(GovernedOperation operation, KeyFacts key) {
         return rules.stream().anyMatch(rule -> rule.covers(operation, key) && rule.approval() != null);
     }
 
-    /** Keys that stand for all that the rules with approvals select. */
+    /** Returns hypothetical keys that represent all keys which the rules with approvals select. */
     public Stream<KeyFacts> examplesUnderQuorum() {
         return rules.stream()
                 .filter(rule -> rule.approval() != null)
@@ -189,14 +205,20 @@ public record PolicyDocument(
                 .distinct();
     }
 
-    /** Whether one account can do an operation with a key, and nobody is asked. A key with tags is exported only if a rule says so. */
+    /**
+     * Whether a single account can perform an operation with a key without approval. A key with tags can be exported
+     * only if a rule covers its export.
+     */
     public boolean leavesOpen(GovernedOperation operation, KeyFacts key) {
         return unknownTags(key).isEmpty()
                 && MatchingRules.of(this, key).leavesOpen(operation)
                 && (operation != GovernedOperation.EXPORT || key.tags().isEmpty() || covers(operation, key));
     }
 
-    /** The ways to sign or decrypt that it leaves open for a key, whether or not the key's attributes permit them. */
+    /**
+     * Returns which of signing, decrypting, decapsulating and deriving the policy allows with a key without approval.
+     * The key's own usage attributes are ignored.
+     */
     public Stream<GovernedOperation> openUses(KeyFacts key) {
         return Stream.of(
                         GovernedOperation.SIGN,
@@ -206,25 +228,31 @@ public record PolicyDocument(
                 .filter(use -> leavesOpen(use, key));
     }
 
-    /** Whether approvers decide on each single use of a key, and not on an activation. */
+    /** Whether each single use of a key needs its own approval, rather than an activation that covers several uses. */
     public boolean asksEachTime(GovernedOperation operation, KeyFacts key) {
         return alwaysAsks(operation, key)
                 && approvalFor(operation, key).orElseThrow().activationUses() == null;
     }
 
-    /** Whether every change of a private or secret key needs the administration's approval, and so does a stored copy. */
+    /**
+     * Whether the administration quorum must approve every change of this private or secret key, and every stored copy
+     * that is made of it.
+     */
     public boolean administersChangesOf(KeyFacts key) {
         return administersEverything()
                 && (key.objectClass() == Cko.CKO_PRIVATE_KEY || key.objectClass() == Cko.CKO_SECRET_KEY)
                 && administersUsesOf(key);
     }
 
-    /** Whether it protects keys, and a change of their public keys and OpenPGP primary keys needs the administration's approval. */
+    /**
+     * Whether the administration quorum must also approve changes to the public keys and the OpenPGP primary keys that
+     * belong to protected keys.
+     */
     public boolean locksParts() {
         return takesOnlyCleanKeys() && administered.contains(GovernedOperation.ATTRIBUTES);
     }
 
-    /** Whether changing a key's uses or dates needs the administration's approval. */
+    /** Whether the administration quorum must approve a change of a key's permitted uses or dates. */
     public boolean administersUsesOf(KeyFacts key) {
         return administered.contains(GovernedOperation.ATTRIBUTES)
                 && rules.stream()
@@ -232,17 +260,25 @@ public record PolicyDocument(
                                 && rule.keys().fits(key));
     }
 
-    /** Whether a quorum guards a key's name and CKA_ID (docs/spec/named-keys.md). */
+    /**
+     * Whether a key is protected, which means that a quorum guards its name and its CKA_ID (docs/spec/named-keys.md).
+     */
     public boolean protects(KeyFacts key) {
         return protecting().anyMatch(rule -> rule.keys().fits(key));
     }
 
-    /** Whether it has format 2 and protects keys. */
+    /**
+     * Whether the policy has format 2 or later and protects keys. Such a policy protects a key only after checking that
+     * it is clean (docs/spec/policy.md, "Clean keys").
+     */
     public boolean takesOnlyCleanKeys() {
         return administersEverything() && protectsNames();
     }
 
-    /** The names of the rules that protect a key, and take only clean ones. There are none in format 1. */
+    /**
+     * Returns the names of the rules that protect a key and require it to be clean (docs/spec/policy.md, "Clean keys").
+     * There are none in format 1.
+     */
     public Set<String> rulesNeedingClean(KeyFacts key) {
         return protecting()
                 .filter(rule -> administersEverything() && rule.keys().fits(key))
@@ -250,7 +286,7 @@ public record PolicyDocument(
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** A rule that restricts the use of a key, and does not cover its copy. */
+    /** Finds a rule that restricts the use of a key but does not select its copy. */
     public Optional<PolicyRule> ruleEscapedBy(KeyFacts copy, KeyFacts key) {
         return rules.stream()
                 .filter(rule -> rule.restrictsUse()
@@ -259,14 +295,16 @@ public record PolicyDocument(
                 .findFirst();
     }
 
-    /** Whether it protects any key. */
+    /** Whether any rule {@linkplain #protects protects} keys. */
     public boolean protectsNames() {
         return protecting().findAny().isPresent();
     }
 
     /**
-     * A rule that protects a name by listing it, whether or not a key has ever had it. There is none if a rule for the label asks for
-     * approval of a use, since no key under it could then escape that.
+     * Finds a rule that protects a name by listing it as a label, whether or not a key has ever had that name.
+     *
+     * <p>The result is empty if one of those rules asks for approval of a use and requires no tag, because no key with
+     * that name could then escape the approval.
      */
     public Optional<PolicyRule> ruleNaming(String name) {
         List<PolicyRule> listing = protecting()
@@ -278,7 +316,10 @@ public record PolicyDocument(
                 : listing.stream().findFirst();
     }
 
-    /** A quorum that only keeps a key from being lost leaves its name alone, unless the policy administers attributes. */
+    /**
+     * Returns the rules that protect their keys' names: those that can ask for approval. A rule that covers only
+     * destroying, exporting or fetching counts only if the administration quorum approves changes of attributes.
+     */
     private Stream<PolicyRule> protecting() {
         return rules.stream()
                 .filter(rule -> rule.possibleApprovals().findAny().isPresent())
@@ -290,12 +331,15 @@ public record PolicyDocument(
                 .containsAll(rule.operations());
     }
 
-    /** Whether a rule can ask for approvals. The keys of such a policy get a verdict (docs/reference/protection.md). */
+    /**
+     * Whether any rule can ask for approval. Only the keys of such a policy get a verdict on their protection
+     * (docs/reference/protection.md).
+     */
     public boolean hasQuorum() {
         return rules.stream().flatMap(PolicyRule::possibleApprovals).findAny().isPresent();
     }
 
-    /** What a policy without such a rule leaves open, each with its remedy. */
+    /** Returns warnings about gaps in a policy whose rules ask for no approval, each with its remedy. */
     public List<String> warnings() {
         boolean keepsKeys =
                 rules.stream().anyMatch(rule -> rule.deny() && rule.operations().contains(GovernedOperation.DESTROY));
@@ -305,14 +349,17 @@ public record PolicyDocument(
                 : List.of();
     }
 
-    /** The edit by which an operation that is free comes to need the administration's approval. */
+    /** Describes the edit of the policy that makes an operation need the approval of the administration quorum. */
     public String howToAdminister(GovernedOperation operation) {
         return administersEverything()
                 ? "remove \"" + operation + "\" from the \"except\" of \"administration\""
                 : "add \"" + operation + "\" to the \"operations\" of \"administration\"";
     }
 
-    /** Tags that no rule names: a policy that has lost a tag must not let go of its keys. */
+    /**
+     * Returns the key's tags that no rule mentions. Such a key cannot be used, so that dropping a tag from the policy
+     * does not leave its keys unrestricted.
+     */
     private Set<String> unknownTags(KeyFacts key) {
         Set<String> unknown = new HashSet<>(key.tags());
         rules.forEach(rule -> unknown.removeAll(rule.keys().tags()));
@@ -320,7 +367,10 @@ public record PolicyDocument(
         return unknown;
     }
 
-    /** The names of the rules whose keys a key is among, by which a change is measured that would take it away from one. */
+    /**
+     * Returns the names of the rules that select a key. Callers compare them before and after a change, to detect that
+     * the key would escape a rule.
+     */
     public Set<String> rulesFor(KeyFacts key) {
         return rules.stream()
                 .filter(rule -> rule.keys().fits(key))
@@ -328,13 +378,15 @@ public record PolicyDocument(
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Every quorum that the policy asks for, and whether passkeys count wherever it does. */
+    /**
+     * Returns every quorum that the policy asks for. The value says whether passkeys count in all uses of that quorum.
+     */
     public Map<Quorum, Boolean> quorums() {
         Map<Quorum, Boolean> all = new LinkedHashMap<>();
         all.put(administration.quorum(), false);
         for (ApprovalTerms terms :
                 rules.stream().flatMap(PolicyRule::possibleApprovals).toList()) {
-            // After an emergency, this quorum reviews it with key files.
+            // With break-glass terms, this quorum also reviews each emergency use, and reviews need key files.
             all.merge(terms.quorum(), terms.passkeys() && terms.breakGlass() == null, Boolean::logicalAnd);
             BreakGlass glass = terms.breakGlass();
             if (glass != null) {
@@ -344,7 +396,7 @@ public record PolicyDocument(
         return all;
     }
 
-    /** Every mechanism that the policy names. */
+    /** Returns the name of every mechanism that a rule lists. */
     public Set<String> mechanisms() {
         return rules.stream().flatMap(rule -> rule.mechanisms().stream()).collect(Collectors.toUnmodifiableSet());
     }

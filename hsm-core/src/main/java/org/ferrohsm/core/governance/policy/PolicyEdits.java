@@ -15,16 +15,20 @@ import java.util.stream.Collectors;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 
-/** Changes single fields of a policy's document, so that its author's order and layout stay. */
+/** Edits single fields in the text of a policy, and keeps its author's order and layout. */
 public final class PolicyEdits {
-    /** Where a field is in the text: its name begins at {@code from}, its value at {@code value}, and it ends before {@code to}. */
+    /**
+     * The offsets of a field in the text: its name begins at {@code from}, its value begins at {@code value}, and it
+     * ends before {@code to}.
+     */
     record Field(int from, int value, int to) {}
 
     private PolicyEdits() {}
 
     /**
-     * The next version of a policy, in which the rules that have {@code accounts} have those that {@code change} returns. It is the
-     * same document if none differs. A list is never emptied, since anybody could then ask.
+     * Replaces the {@code accounts} of each rule that has any with the result of {@code change}, and raises the
+     * policy's version. If nothing differs, the document is returned unchanged. An empty result is ignored, because a
+     * rule without accounts would admit anybody.
      */
     public static byte[] withAccounts(byte[] document, Function<PolicyRule, Set<String>> change) {
         PolicyDocument policy = PolicyReader.read(document);

@@ -24,9 +24,12 @@ import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.sandbox.Limits;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a policy document. What is not in docs/spec/policy.md is refused with its line. */
+/**
+ * Parses and validates a policy document. Anything that docs/spec/policy.md does not define is refused, with its line
+ * number.
+ */
 public final class PolicyReader {
-    /** The longest document in bytes. */
+    /** The maximum length of a document, in bytes. */
     public static final int MAX_LENGTH = 24 * 1024;
 
     private static final String WHAT = "policy";
@@ -37,9 +40,9 @@ public final class PolicyReader {
     private PolicyReader() {}
 
     /**
-     * The policy in a document.
+     * Parses a policy.
      *
-     * @throws org.ferrohsm.core.fault.HsmException ARGUMENTS_BAD with a sentence that names the line
+     * @throws org.ferrohsm.core.fault.HsmException ARGUMENTS_BAD if it is invalid, with a message that names the line
      */
     public static PolicyDocument read(byte[] json) {
         if (json.length > MAX_LENGTH) {
@@ -108,7 +111,11 @@ public final class PolicyReader {
         return listed;
     }
 
-    /** Backups are the one act that is free unless the policy says otherwise: a lost quorum must not end them. */
+    /**
+     * Returns the optional administrative operations that need approval from format 2 on: all that {@code except} does
+     * not list. Backups alone need no approval unless the policy asks for it, because the loss of a quorum must not
+     * stop them.
+     */
     private static Set<GovernedOperation> allButExcepted(JsonFields administration) {
         if (administration.names().contains("operations")) {
             throw administration.wrong(

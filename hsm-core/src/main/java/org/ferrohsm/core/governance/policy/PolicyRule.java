@@ -13,20 +13,20 @@ import org.ferrohsm.core.ck.Ckm;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One rule: what it is about, and on what conditions it lets that happen.
+ * One rule of a policy: the keys and operations that it covers, and the conditions on which it allows them.
  *
- * @param name its name, unique in the policy
- * @param line where it begins in the document, from 1
- * @param keys which keys
- * @param operations which operations
- * @param deny whether it forbids them outright
- * @param mechanisms CKM_* by name; empty for any
- * @param formats what the keys may sign; empty if the rule does not say
+ * @param name the rule's name, unique in the policy
+ * @param line the line on which the rule begins in the document, counted from 1
+ * @param keys the keys that it selects
+ * @param operations the operations that it covers
+ * @param deny whether it forbids those operations outright
+ * @param mechanisms the names of the allowed CKM_* mechanisms; empty for any
+ * @param formats the formats that the keys may sign; empty if the rule does not say
  * @param accounts who may ask, by account or by name; empty for anybody
- * @param times when; empty for always
- * @param limits how often
- * @param approval by whom it must be approved, null for nobody
- * @param module the program that is asked about each call, null if there is none
+ * @param times when the operations are allowed; empty for always
+ * @param limits the limits on the number of uses
+ * @param approval the approval that the operations need; null if they need none
+ * @param module the module that decides on each call; null if there is none
  */
 public record PolicyRule(
         String name,
@@ -42,12 +42,12 @@ public record PolicyRule(
         @Nullable ApprovalTerms approval,
         @Nullable RuleModule module) {
 
-    /** The patterns of labels that it is limited to; empty if it has none. */
+    /** Returns the label patterns by which the rule selects keys; empty if it has none. */
     public List<String> labels() {
         return keys.labels();
     }
 
-    /** The groups of people in its {@code accounts}. */
+    /** Returns the groups of people that the rule's {@code accounts} names. */
     public List<String> groups() {
         return accounts.stream()
                 .filter(word -> word.startsWith(PolicyDocument.GROUP))
@@ -55,29 +55,35 @@ public record PolicyRule(
                 .toList();
     }
 
-    /** The names of the clients in its {@code accounts}, and the patterns for them. */
+    /** Returns the names of clients, and the patterns for such names, in the rule's {@code accounts}. */
     public List<String> clients() {
         return accounts.stream()
                 .flatMap(word -> RequesterId.clientOf(word).stream())
                 .toList();
     }
 
-    /** E.g. {@code rule "release" (line 7)}. */
+    /** Names the rule for messages, such as {@code rule "release" (line 7)}. */
     public String named() {
         return "rule \"" + name + "\" (line " + line + ")";
     }
 
-    /** What it asks of approvers always, and what its module can ask. */
+    /** Returns the approval that the rule always demands, and the approval that its module can ask for. */
     Stream<ApprovalTerms> possibleApprovals() {
         return Stream.concat(Stream.ofNullable(approval), Stream.ofNullable(module == null ? null : module.approval()));
     }
 
-    /** Whether it lets a caller fetch an approved signature again, unless another rule does not. */
+    /**
+     * Whether the rule lets a caller fetch an approved signature again. Another rule for the same call can still
+     * prevent that.
+     */
     boolean keepsSignatures() {
         return possibleApprovals().anyMatch(ApprovalTerms::keepsSignature);
     }
 
-    /** Whether it can refuse, count or delay something other than the destruction of its keys. */
+    /**
+     * Whether the rule can refuse, count or delay an operation other than the destruction of its keys. Its
+     * {@code formats} are not considered.
+     */
     boolean restrictsUse() {
         return !operations.equals(Set.of(GovernedOperation.DESTROY))
                 && (deny
@@ -90,7 +96,10 @@ public record PolicyRule(
         return operations.contains(operation) && keys.fits(key);
     }
 
-    /** Why it forbids what it covers, empty if it does not. {@code isAdmitted} is from {@link PolicyDocument#admits}. */
+    /**
+     * Returns why the rule refuses a call that it covers, or empty if it does not. {@code isAdmitted} is the result of
+     * {@link PolicyDocument#admits}.
+     */
     Optional<String> objection(@Nullable Long mechanism, RequesterId requester, boolean isAdmitted, Instant now) {
         if (deny) {
             return Optional.of("it is forbidden");

@@ -9,7 +9,8 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.policy.PolicyEdits.Field;
 
 /**
- * A policy of format 1, rewritten in format 2. Only the fields that must change do, so the author's order and layout stay.
+ * A policy of format 1, rewritten in format 2. Only the necessary fields are edited, so the author's order and layout
+ * are kept.
  *
  * @param text the new document
  */
@@ -41,7 +42,10 @@ public record PolicyUpgrade(PolicyDocument before, PolicyDocument after, byte[] 
         return new PolicyUpgrade(before, PolicyReader.read(upgraded), upgraded);
     }
 
-    /** What needs the administration's approval now and did not before, each with its word for {@code except}. */
+    /**
+     * Describes the operations that need the administration quorum only after the upgrade, each with the name by which
+     * {@code except} can list it.
+     */
     public List<String> newlyAdministered() {
         return after.administered().stream()
                 .filter(operation -> !before.administered().contains(operation))
@@ -50,7 +54,10 @@ public record PolicyUpgrade(PolicyDocument before, PolicyDocument after, byte[] 
                 .toList();
     }
 
-    /** A comma goes with the field: the one before it or, if it is the first, the one after it. */
+    /**
+     * Removes a field from the text, together with the comma before it or, if it is the first field, the comma after
+     * it.
+     */
     private static String without(String text, Field field) {
         String head = text.substring(0, field.from());
         String tail = text.substring(field.to());

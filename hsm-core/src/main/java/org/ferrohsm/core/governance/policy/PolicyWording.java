@@ -16,16 +16,19 @@ import java.util.stream.Stream;
 import org.ferrohsm.core.admin.OverviewOperations.Effect;
 import org.ferrohsm.core.admin.OverviewOperations.Rule;
 
-/** A policy as sentences. */
+/** Describes a policy in English sentences. */
 public final class PolicyWording {
     private PolicyWording() {}
 
-    /** The rules, then what happens to everything else, how long keys are kept, and who administers. */
+    /** Describes a whole policy: its rules, its default, its lifecycle rules and its administration, in that order. */
     public static List<Rule> of(PolicyDocument policy) {
         return parts(policy, rule -> true, rule -> true);
     }
 
-    /** The parts that apply to a key, which is given as its private and public halves, or as one secret key. */
+    /**
+     * Describes the parts of a policy that apply to one key. {@code halves} has the private and the public key of a
+     * pair, or one secret key.
+     */
     public static List<Rule> forKey(PolicyDocument policy, List<KeyFacts> halves) {
         Set<String> tags = new TreeSet<>();
         halves.forEach(half -> tags.addAll(half.tags()));
@@ -36,14 +39,14 @@ public final class PolicyWording {
                 : List.of(unusable("no rule mentions its tag " + names(unknown)), administration(policy));
     }
 
-    /** What holds for a key while its token has no policy. */
+    /** Describes what applies to a key while its token has no policy. */
     public static Rule withoutPolicy(KeyFacts key) {
         return key.tags().isEmpty()
                 ? new Rule("", Effect.ALLOW, "No policy is in force, so nothing needs approval.", List.of())
                 : unusable("it has policy tags, and no policy is in force");
     }
 
-    /** For example {@code 2 people from "release" and 1 from "officers"}. */
+    /** Describes a quorum, such as {@code 2 people from "release" and 1 from "officers"}. */
     public static String people(Quorum quorum) {
         List<String> groups = new ArrayList<>();
         quorum.counts()
@@ -157,7 +160,7 @@ public final class PolicyWording {
                         : "Making a backup needs no approval.");
     }
 
-    /** For example {@code setting a PIN}. */
+    /** Describes an administrative operation, such as {@code setting a PIN}. */
     static String administered(GovernedOperation operation) {
         return switch (operation) {
             case PIN -> "setting a PIN";
@@ -243,7 +246,10 @@ public final class PolicyWording {
         return Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 
-    /** For example {@code sign, be exported or destroyed}. Those with "be" come last, and share it. */
+    /**
+     * Lists a rule's operations as verbs, such as {@code sign, be exported or destroyed}. The passive verbs come last,
+     * and share one "be".
+     */
     private static String actions(PolicyRule rule, String last) {
         String text = list(
                 rule.operations().stream().sorted().map(PolicyWording::verb).toList(), last);
@@ -277,7 +283,7 @@ public final class PolicyWording {
                 + (per == null ? ", ever" : " in " + duration(per)) + ".";
     }
 
-    /** In the largest unit that is exact. */
+    /** Formats a duration in the largest unit that represents it exactly. One day is written as 24 hours. */
     private static String duration(Duration time) {
         long seconds = time.toSeconds();
         if (time.toNanosPart() != 0) {

@@ -15,15 +15,15 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The number of people from each group who must agree. A person counts for one group only, even one who belongs to several: a
- * quorum of n is n persons.
+ * The number of people from each group who must approve. A person who belongs to several groups counts for only one of
+ * them, so a quorum of n needs n different persons.
  *
- * @param counts persons by group, each at least 1; empty where nobody need agree
- * @param administration the same for the policy's administration, where it must agree as well. It is counted separately, so one person can count
- *     in both. Empty for any other quorum
+ * @param counts the number of persons by group, each at least 1; empty if no approval is needed
+ * @param administration the numbers for the administration quorum, if it must approve as well, and otherwise empty. It
+ *     is counted separately, so one person can count in both
  */
 public record Quorum(SortedMap<String, Integer> counts, SortedMap<String, Integer> administration) {
-    /** Nobody need agree. */
+    /** The quorum that needs no approval. */
     public static final Quorum NONE = new Quorum(new TreeMap<>());
 
     public Quorum {
@@ -35,31 +35,34 @@ public record Quorum(SortedMap<String, Integer> counts, SortedMap<String, Intege
         this(counts, new TreeMap<>());
     }
 
-    /** The quorums that are counted separately: that of the rules, and then any of the administration. */
+    /**
+     * Returns the quorums that are counted separately: first that of the rules, and then that of the administration if
+     * there is one.
+     */
     public List<Quorum> parts() {
         return administration.isEmpty() ? List.of(this) : List.of(new Quorum(counts), new Quorum(administration));
     }
 
-    /** Every group whose votes count. */
+    /** Returns every group whose votes count. */
     public Set<String> groups() {
         Set<String> groups = new TreeSet<>(counts.keySet());
         groups.addAll(administration.keySet());
         return groups;
     }
 
-    /** Whether every group of {@code other} has at least as many seats here. */
+    /** Whether this quorum needs at least as many persons from each group as {@code other} does. */
     boolean covers(Quorum other) {
         return and(other).equals(this);
     }
 
-    /** The stricter of both for each group. */
+    /** Combines two quorums, taking the higher number for each group. */
     public Quorum and(Quorum other) {
         SortedMap<String, Integer> both = new TreeMap<>(counts);
         other.counts.forEach((group, count) -> both.merge(group, count, Math::max));
         return new Quorum(both, administration);
     }
 
-    /** How many persons it takes at least. */
+    /** Returns the smallest number of persons who can meet the quorum. */
     public int persons() {
         return Math.max(sum(counts), sum(administration));
     }
@@ -69,9 +72,9 @@ public record Quorum(SortedMap<String, Integer> counts, SortedMap<String, Intege
     }
 
     /**
-     * Whether these persons are enough.
+     * Whether the approvals of these persons meet the quorum.
      *
-     * @param persons the groups of each person, one element for a person
+     * @param persons one element for each person, with that person's groups
      */
     public boolean isMetBy(Collection<Set<String>> persons) {
         if (!administration.isEmpty()) {
@@ -89,7 +92,10 @@ public record Quorum(SortedMap<String, Integer> counts, SortedMap<String, Intege
         return true;
     }
 
-    /** Gives a seat to somebody, who may have to leave another seat to somebody else (Kuhn's augmenting paths). */
+    /**
+     * Assigns a person to one seat of the quorum, and returns whether that was possible. If the person already has a
+     * seat, that seat is reassigned first (augmenting paths, as in Kuhn's algorithm for bipartite matching).
+     */
     private static boolean seat(
             int seat, List<String> seats, List<Set<String>> people, Map<Integer, Integer> seatOf, boolean[] asked) {
         for (int person = 0; person < people.size(); person++) {
@@ -106,7 +112,7 @@ public record Quorum(SortedMap<String, Integer> counts, SortedMap<String, Intege
         return false;
     }
 
-    /** E.g. {@code 2 of release, 1 of officers}. */
+    /** Formats the quorum, such as {@code 1 of officers, 2 of release}. */
     @Override
     public String toString() {
         if (!administration.isEmpty()) {

@@ -9,15 +9,18 @@ import org.ferrohsm.core.ck.Ckm;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The module of a rule.
+ * A rule's settings for its policy module.
  *
- * @param sha256 the digest of its code, in hexadecimal
- * @param seesData the longest message that it is shown; 0 if it only gets the digest
- * @param approval what it can ask for, null if nothing
+ * @param sha256 the SHA-256 of the module's code, in hexadecimal
+ * @param seesData the length in bytes of the longest message that the module is shown; 0 if it gets only the digest
+ * @param approval the approval that the module can ask for; null if it cannot ask for any
  */
 public record RuleModule(
         String sha256, int seesData, @Nullable ApprovalTerms approval) {
-    /** A part of a mechanism's name, and the mechanism that works with the same key. The first that fits counts. */
+    /**
+     * The mechanisms to suggest when a module cannot see the message. Each entry maps a part of the refused mechanism's
+     * name to one that works with the same key. The first match is used.
+     */
     private static final List<Map.Entry<String, String>> INSTEAD = List.of(
             Map.entry("ECDSA", "CKM_ECDSA_SHA256"),
             Map.entry("PSS", "CKM_SHA256_RSA_PKCS_PSS"),
@@ -28,7 +31,10 @@ public record RuleModule(
             Map.entry("AES", "CKM_AES_CMAC"),
             Map.entry("DES3", "CKM_DES3_CMAC"));
 
-    /** Why the module cannot be asked about a call, empty if it can. */
+    /**
+     * Returns why the module cannot decide on a call, or empty if it can. A module that must see the data cannot decide
+     * on a signature whose mechanism does not take the whole message.
+     */
     Optional<String> objection(GovernedOperation operation, @Nullable Long mechanism) {
         if (seesData == 0 || operation != GovernedOperation.SIGN || mechanism == null) {
             return Optional.empty();

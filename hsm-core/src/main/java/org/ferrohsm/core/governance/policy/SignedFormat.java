@@ -8,13 +8,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The kinds of thing that a key signs. Policies contain these names, so they must never change. */
+/** The formats of the data that a key signs. Policies contain these names, so they must never change. */
 public enum SignedFormat {
-    /** Data or a digest as the caller gives it. Its signature can pass for one of any other format. */
+    /**
+     * Data or a digest exactly as the caller gives it, without a file format. Its signature can pass for one of any
+     * other format.
+     */
     BARE("bare signatures"),
-    /** OpenPGP signatures and certificates, which the token frames. */
+    /** OpenPGP signatures and certificates, whose signed bytes the token builds itself. */
     OPENPGP("OpenPGP signatures"),
-    /** Certificates, revocation lists and the key's own requests for a certificate, which the token parses. */
+    /** Certificates, revocation lists and the key's own certificate requests, which the token parses. */
     X509("X.509 certificates and revocation lists");
 
     private final String words;
@@ -32,12 +35,12 @@ public enum SignedFormat {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** For example {@code bare signatures and OpenPGP signatures}. */
+    /** Describes formats, such as {@code bare signatures and OpenPGP signatures}. */
     public static String inWords(Collection<SignedFormat> formats) {
         return formats.stream().sorted().map(each -> each.words).collect(Collectors.joining(" and "));
     }
 
-    /** The name that people write. */
+    /** Returns the name as it is written in a policy. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

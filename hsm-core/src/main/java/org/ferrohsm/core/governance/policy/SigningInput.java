@@ -11,13 +11,16 @@ public enum SigningInput {
     /** The message itself. */
     MESSAGE("CKM_(SHA(3_)?[0-9]{3}_RSA_PKCS(_PSS)?|(EC)?DSA_SHA(3_)?[0-9]{3}|EDDSA|(ML|SLH)_DSA"
             + "|HASH_(ML|SLH)_DSA_SHA\\w+|\\w+_(HMAC|CMAC)(_GENERAL)?|AES_XCBC_MAC(_96)?|FERROHSM_KMAC[0-9]+)"),
-    /** Its digest. */
+    /** The digest of the message. */
     DIGEST("CKM_((EC)?DSA|RSA_PKCS_PSS|HASH_(ML|SLH)_DSA)"),
-    /** Its digest in a DigestInfo (RFC 8017 section 9.2). */
+    /** The digest of the message in a DigestInfo (RFC 8017 section 9.2). */
     DIGEST_INFO("CKM_RSA_PKCS"),
-    /** The hash that ML-DSA signs, which covers the public key too. */
+    /** ML-DSA's mu: a hash of the message that also covers the public key. */
     MU("CKM_ML_DSA_EXTERNAL_MU"),
-    /** Nothing will do: raw RSA takes any number, and with SHA-1 or MD5 another message can have the same signature. */
+    /**
+     * No input ties the signature to one message. For example, raw RSA signs any number, and with SHA-1 or MD5 another
+     * message can have the same signature.
+     */
     NONE(".*");
 
     private final Pattern mechanisms;

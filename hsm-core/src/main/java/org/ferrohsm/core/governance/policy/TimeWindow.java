@@ -10,12 +10,12 @@ import java.time.ZonedDateTime;
 import java.util.Set;
 
 /**
- * A part of the week.
+ * A weekly window of time in which a rule allows its operations.
  *
- * @param days on these days
- * @param from from this time on
- * @param to until before this time, later on the same day; midnight means the day's end
- * @param zone by the clocks there
+ * @param days the days of the week
+ * @param from the start time, inclusive
+ * @param to the end time on the same day, exclusive; midnight means the end of the day
+ * @param zone the time zone of the days and times
  */
 record TimeWindow(Set<DayOfWeek> days, LocalTime from, LocalTime to, ZoneId zone) {
     boolean contains(Instant moment) {

@@ -6,12 +6,12 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A rule's limit on the uses of one key.
+ * A rule's limit on the number of uses of one key.
  *
  * @param rule the rule's name, under which the uses are counted
- * @param uses at most so many
- * @param per in each span of so long, or ever if null
- * @param ofWrapped whether the uses are those of the key that is wrapped, and not of the one that wraps it
+ * @param uses the maximum number of uses
+ * @param per the period to which the maximum applies; null if it is a total for all time
+ * @param ofWrapped whether the uses are counted for the key that is wrapped, rather than for the wrapping key
  */
 public record UseLimit(String rule, long uses, @Nullable Duration per, boolean ofWrapped) {
     UseLimit(String rule, long uses, @Nullable Duration per) {

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-/** The policy document of a token: its rules, how it is read, and what it decides of one operation. */
+/** A token's policy: its rules, its parser, and its decision on an operation. */
 @NullMarked
 package org.ferrohsm.core.governance.policy;
 
