@@ -19,9 +19,12 @@ import org.ferrohsm.core.governance.people.People;
 import org.ferrohsm.core.governance.policy.JsonFields;
 import org.ferrohsm.core.text.Printable;
 
-/** A change as canonical JSON (docs/spec/apply.md). It has no secret, time or random value, so that a repeat gives the same bytes. */
+/**
+ * A change to a token's configuration, encoded as canonical JSON (docs/spec/apply.md). It contains no secret, time or
+ * random value, so planning the same change again gives the same bytes.
+ */
 public record ChangeText(List<Item> items) {
-    /** The longest text in bytes. */
+    /** The maximum length of the encoded change, in bytes. */
     public static final int MAX_LENGTH = 256 * 1024;
 
     private static final String PURPOSE = "ferrohsm-change-v1";
@@ -35,7 +38,7 @@ public record ChangeText(List<Item> items) {
         items = items.stream().sorted(Item.ORDER).toList();
     }
 
-    /** The change of the policy alone. */
+    /** Returns a change that replaces only the policy. */
     public static ChangeText ofPolicy(Optional<byte[]> before, byte[] after) {
         return new ChangeText(List.of(new Item(
                 Kind.POLICY,
@@ -44,7 +47,7 @@ public record ChangeText(List<Item> items) {
                 Optional.of(GovernanceFields.ofPolicy(after)))));
     }
 
-    /** The items of one kind that change. */
+    /** Returns the items of one kind whose state changes. */
     public List<Item> steps(Kind kind) {
         return items.stream()
                 .filter(item -> item.kind() == kind && item.isStep())
@@ -55,12 +58,15 @@ public record ChangeText(List<Item> items) {
         return items.stream().anyMatch(Item::isStep);
     }
 
-    /** The document that the change puts in force. */
+    /** Returns the policy document that the change puts in force; empty if the policy stays. */
     public Optional<byte[]> newPolicy() {
         return steps(Kind.POLICY).stream().findFirst().flatMap(Item::after).map(GovernanceFields::policy);
     }
 
-    /** The approvers afterwards. All that change leave first, because a key may move to another name. */
+    /**
+     * Returns the approvers as they are after the change. It removes all listed approvers before it adds any, because a
+     * key may move to another name.
+     */
     public People peopleAfter(People before) {
         People people = before;
         List<Item> approvers =
@@ -77,7 +83,9 @@ public record ChangeText(List<Item> items) {
         return people;
     }
 
-    /** One line for lists, such as {@code change the policy, 2 approvers and the client ci}. */
+    /**
+     * Summarises the change in one line, such as {@code apply a change to the policy, 2 approvers and the client ci}.
+     */
     public String summary() {
         List<String> parts = new ArrayList<>();
         for (Kind kind : Kind.values()) {
@@ -100,7 +108,10 @@ public record ChangeText(List<Item> items) {
         return "apply a change to " + (parts.isEmpty() ? "" : String.join(", ", parts) + " and ") + last;
     }
 
-    /** Each item is a key, and a person often has a passkey and a key file. */
+    /**
+     * Describes changed approvers by person. Each item is one key, and a person often has both a passkey and a key
+     * file.
+     */
     private static String peopleOf(List<Item> keys) {
         List<String> people = keys.stream()
                 .flatMap(key -> Stream.concat(key.before().stream(), key.after().stream()))
@@ -110,7 +121,7 @@ public record ChangeText(List<Item> items) {
         return people.size() == 1 ? "the approver " + people.get(0) : people.size() + " approvers";
     }
 
-    /** What a request for this change has as its data. */
+    /** Returns the digest of the change, which is the data of a request to approve it. */
     public byte[] digest() {
         return digestOf(encode());
     }
@@ -119,14 +130,17 @@ public record ChangeText(List<Item> items) {
         return Digests.of(PURPOSE, text);
     }
 
-    /** The canonical bytes, as RFC 8785 has them. */
+    /** Encodes the change as canonical JSON (RFC 8785). */
     public byte[] encode() {
         String listed = items.stream().map(ChangeText::json).collect(Collectors.joining(","));
         return ("{\"" + FORMAT_FIELD + "\":" + format() + ",\"items\":[" + listed + "]}")
                 .getBytes(StandardCharsets.UTF_8);
     }
 
-    /** The oldest format that can hold these items, so that older commands can show the change wherever possible. */
+    /**
+     * Returns the oldest format that can represent these items, so that older commands can show the change wherever
+     * possible.
+     */
     private long format() {
         return items.stream()
                         .anyMatch(item -> item.kind() == Kind.PIN
@@ -172,9 +186,10 @@ public record ChangeText(List<Item> items) {
     }
 
     /**
-     * Reads what {@link #encode} gave, and nothing else: what a reader does not know, it could not show.
+     * Parses the output of {@link #encode}, and refuses anything else. Unknown content is refused because it could not
+     * be shown to the approver.
      *
-     * @throws HsmException DATA_INVALID
+     * @throws HsmException DATA_INVALID if the text is too long, not canonical, or has unknown content
      */
     public static ChangeText decode(byte[] text) {
         if (text.length > MAX_LENGTH) {

@@ -27,7 +27,10 @@ import org.ferrohsm.core.governance.policy.PolicyReader;
 import org.ferrohsm.core.text.Printable;
 import org.ferrohsm.crypto.primitive.HostJce;
 
-/** The description of a change for approvers. It is computed from the text that the request's digest covers, and from nothing else. */
+/**
+ * Describes a change to approvers, as the lines of a diff. The lines are computed only from the text that the request's
+ * digest covers.
+ */
 public final class Difference {
     private static final Pattern PLAIN = Pattern.compile("[!-~&&[^,;\"]]+");
     private static final int DIGITS_SHOWN = 32;
@@ -37,7 +40,10 @@ public final class Difference {
         ADDED("+"),
         REMOVED("-"),
         CHANGED("~"),
-        /** What stays, in the first change and of a key. */
+        /**
+         * Marks fields that do not change. They are shown for keys, and in the change that brings a token's first
+         * policy.
+         */
         KEPT("=");
 
         private final String symbol;
@@ -47,7 +53,10 @@ public final class Difference {
         }
     }
 
-    /** For example {@code ~ rule release: approvals 2 → 1 of release}. It is safe to print. */
+    /**
+     * One line of the diff, such as {@code ~ rule release: approvals 2 → 1 of release}. It is safe to print on a
+     * terminal.
+     */
     public record Line(Sign sign, String item, String text) {
         public Line {
             item = Printable.line(item);
@@ -63,10 +72,10 @@ public final class Difference {
     private Difference() {}
 
     /**
-     * The difference of a request; empty unless it is about a change or a policy.
+     * Returns the diff for a request. It is empty unless the request is for a change or a policy.
      *
-     * @param text what came with the request, from anywhere
-     * @throws HsmException DATA_INVALID unless the text is the one that the request is about, and all of it can be shown
+     * @param text the text that came with the request; it is untrusted
+     * @throws HsmException DATA_INVALID if the text does not belong to the request, or a part of it cannot be shown
      */
     public static List<Line> of(Request request, Optional<byte[]> text) {
         GovernedOperation operation = request.subject().operation();
@@ -97,7 +106,8 @@ public final class Difference {
             return request.subject().operation() == GovernedOperation.CHANGE
                     && Arrays.equals(data, ChangeText.digestOf(text));
         }
-        // Such a request has the digests of both policies. The first policy decides on itself.
+        // A request for a policy has the digests of the new policy and of the one that decides on it. A token's first
+        // policy decides on itself.
         List<Item> items = ChangeText.decode(text).items();
         if (items.size() != 1 || items.get(0).kind() != Kind.POLICY) {
             return false;
@@ -111,7 +121,7 @@ public final class Difference {
                                 GovernanceFields.policy(items.get(0).before().orElse(after))));
     }
 
-    /** The policy comes first. */
+    /** Returns the diff of a change, beginning with the lines about the policy. */
     public static List<Line> of(ChangeText change) {
         List<Line> lines = new ArrayList<>();
         boolean isFirst = change.steps(Kind.POLICY).stream()
@@ -129,7 +139,7 @@ public final class Difference {
         return lines;
     }
 
-    /** Which keys this step takes from KMIP clients. */
+    /** Describes the keys that KMIP clients can no longer fetch because of this item. */
     private static List<String> losses(ChangeText change, Item item) {
         if (item.kind() == Kind.CLIENT && item.isStep()) {
             return FetchRules.loss(item.name(), fetchable(item.before()), fetchable(item.after())).stream()
@@ -151,12 +161,14 @@ public final class Difference {
                 .toList();
     }
 
-    /** A client with the owners in {@code side}, and the keys that it has after the change. */
+    /**
+     * Returns a client with the owners that it has in {@code side}, and the key patterns that it has after the change.
+     */
     private static Fetcher fetcher(Item client, Optional<Fields> side) {
         return new Fetcher(client.name(), side.orElse(Fields.NONE).list("owners"), fetchable(client.after()));
     }
 
-    /** The patterns of the keys that a client may fetch. */
+    /** Returns the label patterns of the keys that a client may fetch. */
     private static List<String> fetchable(Optional<Fields> client) {
         return canFetch(client) ? client.orElseThrow().list("keys") : List.of();
     }
@@ -189,7 +201,10 @@ public final class Difference {
         }
     }
 
-    /** Nobody has approved what a token had before its first policy, or how a key came to be, so a step must not hide the rest. */
+    /**
+     * Returns a line with the fields of a changed item that stay the same. Nobody has approved what a token had before
+     * its first policy, or how a key was created, so approvers must see those fields too.
+     */
     private static Optional<Line> unchangedPart(Item item) {
         if (!item.isStep() || item.before().isEmpty() || item.after().isEmpty()) {
             return Optional.empty();

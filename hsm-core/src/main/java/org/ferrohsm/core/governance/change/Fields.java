@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The state of one item. Each field has one text or several; an empty field is left out. Immutable. */
+/**
+ * The state of one {@link Item}, as named fields. Each field has one or more strings, and an empty field is left out.
+ * Instances are immutable.
+ */
 public record Fields(SortedMap<String, List<String>> values) {
     public static final Fields NONE = new Fields(new TreeMap<>());
 
@@ -20,7 +23,7 @@ public record Fields(SortedMap<String, List<String>> values) {
         return with(field, text.isEmpty() ? List.of() : List.of(text));
     }
 
-    /** With a list whose order matters. */
+    /** Returns a copy with a field set to a list, in the given order. */
     public Fields with(String field, List<String> texts) {
         SortedMap<String, List<String>> next = new TreeMap<>(values);
         next.put(field, List.copyOf(texts));
@@ -28,14 +31,14 @@ public record Fields(SortedMap<String, List<String>> values) {
         return new Fields(next);
     }
 
-    /** With a list whose order means nothing. */
+    /** Returns a copy with a field set to these elements, sorted and without duplicates. */
     public Fields withSet(String field, Collection<?> elements) {
         return with(
                 field,
                 elements.stream().map(Object::toString).distinct().sorted().toList());
     }
 
-    /** With all the fields of another. */
+    /** Returns a copy with all fields of {@code other}, which replace those of the same name. */
     public Fields with(Fields other) {
         SortedMap<String, List<String>> next = new TreeMap<>(values);
         next.putAll(other.values);
@@ -46,7 +49,7 @@ public record Fields(SortedMap<String, List<String>> values) {
         return with(field, List.of());
     }
 
-    /** Empty if the field is absent. */
+    /** Returns a field's strings joined by spaces, or an empty string if the field is absent. */
     public String text(String field) {
         return String.join(" ", list(field));
     }

@@ -9,7 +9,7 @@ import java.util.HexFormat;
 import java.util.TreeSet;
 import org.ferrohsm.core.governance.people.Approver;
 
-/** The policy and the approvers as items of a change, and back. */
+/** Converts policies and approvers to and from the {@link Fields} of a change. */
 public final class GovernanceFields {
     private GovernanceFields() {}
 
@@ -20,7 +20,7 @@ public final class GovernanceFields {
                 : Fields.NONE.with("base64", Base64.getEncoder().encodeToString(document));
     }
 
-    /** The document's own bytes. */
+    /** Returns the exact bytes of the policy document in these fields. */
     public static byte[] policy(Fields fields) {
         try {
             byte[] document = fields.text("base64").isEmpty()

@@ -6,19 +6,20 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * One thing in a token, before and after a change. It is empty where the thing does not exist.
+ * One part of a token's configuration, such as a client or an approver, before and after a change. {@code before} is
+ * empty if the change creates it, and {@code after} is empty if the change removes it.
  *
- * @param name empty for the policy
+ * @param name the item's name; empty for the policy
  */
 public record Item(Kind kind, String name, Optional<Fields> before, Optional<Fields> after) {
     static final Comparator<Item> ORDER = Comparator.comparing(Item::kind).thenComparing(Item::name);
 
-    /** False for what the first change only lists. */
+    /** Whether the item changes. The change that brings a token's first policy also lists items that stay the same. */
     public boolean isStep() {
         return !before.equals(after);
     }
 
-    /** For example {@code client ci}. */
+    /** Returns the item's kind and name, such as {@code client ci}. */
     public String title() {
         return name.isEmpty() ? kind.toString() : kind + " " + name;
     }

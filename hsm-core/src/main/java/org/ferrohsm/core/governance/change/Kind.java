@@ -6,16 +6,19 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The kinds of item that a change can concern, in the order in which approvers read them. Signed texts contain these names, so they
- * never change.
+ * The kinds of item that a change can contain, in the order in which approvers read them. Signed texts contain these
+ * names, so they must never change.
  */
 public enum Kind {
-    /** {@code base64} replaces {@code text} for a document that is not UTF-8. */
+    /** The policy document. It is in the field {@code text}, or in {@code base64} if it is not UTF-8. */
     POLICY("text", "base64"),
     APPROVER("person", "groups[]", "allow[]", "accounts[]", "key"),
     KEY("type", "usage[]", "tags[]", "origin", "id", "state"),
     CLIENT("owners[]", "allow[]", "keys[]", "issuers[]", "subjects[]", "credentials[]", "evidence[]"),
-    /** The credential that the service keeps for a client's JWTs, or {@code for} people's sign-ins or a KMIP certificate. */
+    /**
+     * A credential that the HTTP service keeps for a client's JWTs. If it is for people's sign-ins or a KMIP
+     * certificate instead, the field {@code for} says so.
+     */
     CREDENTIAL(
             "for",
             "issuer",
@@ -31,7 +34,7 @@ public enum Kind {
             "id"),
     ISSUER("url", "audiences[]", "algorithm", "max-lifetime", "rotate-after", "cache-for", "other-keys[]"),
     WEBHOOK("format", "host", "address", "account"),
-    /** The PINs that a person has under their own name. A change only removes them. */
+    /** The PINs that a person has under their own name. A change can only remove them. */
     PIN("roles[]");
 
     private static final String LIST = "[]";
@@ -43,7 +46,7 @@ public enum Kind {
         this.declared = List.of(declared);
     }
 
-    /** The fields that such an item can have, in the order in which they are shown. */
+    /** Returns the names of the fields that an item of this kind can have, in the order in which they are shown. */
     List<String> fields() {
         return declared.stream().map(field -> field.replace(LIST, "")).toList();
     }

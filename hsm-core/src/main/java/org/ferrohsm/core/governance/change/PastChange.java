@@ -11,11 +11,11 @@ import org.ferrohsm.audit.cbor.RowFields;
 import org.ferrohsm.audit.record.RequesterId;
 
 /**
- * A change that was made.
+ * A change that has been applied, as the token's history stores it.
  *
- * @param time milliseconds since 1970
- * @param request empty if no policy asked for approval
- * @param text as {@link ChangeText} encodes it
+ * @param time when it was applied, in milliseconds since 1970
+ * @param request the request that approved it; empty if no policy asked for approval
+ * @param text the change, as {@link ChangeText} encodes it
  */
 public record PastChange(
         long time, Optional<UUID> request, RequesterId requester, List<String> approvedBy, byte[] text) {

@@ -16,17 +16,22 @@ import org.ferrohsm.core.governance.approval.FileList;
 import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 
-/** A request on its way to an approver who has no store (docs/spec/approval.md, "Files"). With a text, it has version 2, and with a list of files, 3. */
+/**
+ * A request exported as a file, for an approver who has no access to the store (docs/spec/approval.md, "Files"). The
+ * file has version 1 if it contains only the request, 2 with the text of a change or a policy, and 3 with a list of
+ * files.
+ */
 public record RequestFile(Request request, Optional<byte[]> text) {
-    /** See {@link Difference#of(Request, Optional)}. */
+    /** Returns the diff that approvers read; see {@link Difference#of(Request, Optional)}. */
     public List<Difference.Line> difference() {
         return Difference.of(request, text);
     }
 
     /**
-     * The file as older releases can read it.
+     * Returns the file in version 1, without its text, so that older releases can read it.
      *
-     * @throws HsmException ARGUMENTS_BAD for a change, which nobody can sign without its text
+     * @throws HsmException ARGUMENTS_BAD if the request is for a change or a list of files, which nobody can approve
+     *     without the text
      */
     public RequestFile withoutText() {
         if (request.subject().operation() == GovernedOperation.CHANGE) {
@@ -40,12 +45,18 @@ public record RequestFile(Request request, Optional<byte[]> text) {
         return new RequestFile(request, Optional.empty());
     }
 
-    /** Empty unless the request is about a list of files, and that came with it. */
+    /**
+     * Returns the files to be signed. It is empty unless the request is about a list of files and the list came with
+     * it.
+     */
     public Optional<RequestedFiles> files() {
         return text.filter(list -> FileList.isSubjectOf(request)).map(list -> FileList.of(request, list));
     }
 
-    /** What the requester says about each of {@link #files}, by its name. Empty unless the signatures go inside the files. */
+    /**
+     * Returns the requester's claim about each of the {@link #files}, by file name. The map is empty unless the
+     * signatures are embedded in the files.
+     */
     public Map<String, FileClaim> claims() {
         return files().isPresent() ? FileList.claims(text.orElseThrow()) : Map.of();
     }
@@ -64,9 +75,9 @@ public record RequestFile(Request request, Optional<byte[]> text) {
     }
 
     /**
-     * Reads what follows a file's first line, once its base64 is decoded.
+     * Parses the body of a request file: what follows its first line, after base64 decoding.
      *
-     * @throws HsmException DATA_INVALID
+     * @throws HsmException DATA_INVALID if the body is malformed
      */
     public static RequestFile decode(int version, byte[] content) {
         try {

@@ -1,6 +1,9 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-/** The text of a change to a token, and the difference that approvers read in it. Nothing here needs a store. */
+/**
+ * The canonical text of a change to a token's configuration, and the diff that approvers read. Nothing in this package
+ * needs a store.
+ */
 @NullMarked
 package org.ferrohsm.core.governance.change;
 

@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The place of one ASN.1 element in some bytes, which may end before it does.
+ * The position of one ASN.1 element in a byte array. The array may end before the element does.
  *
- * @param end {@link #UNKNOWN} for the forms that only BER has, and that verifiers accept all the same
+ * @param end the offset after the element, or {@link #UNKNOWN} for an indefinite length or a tag in the long form. DER
+ *     does not use those forms here, but verifiers accept them
  */
 record Element(int tag, int start, int content, long end) {
     static final int INTEGER = 0x02;
@@ -24,7 +25,7 @@ record Element(int tag, int start, int content, long end) {
     private static final int LONG_LENGTH = 0x80;
     private static final long TOO_LONG = 1L << 48;
 
-    /** Empty if the bytes end within its header. */
+    /** Parses the header of the element at a position. Returns empty if the bytes end within the header. */
     static Optional<Element> at(byte[] bytes, long position) {
         if (position > bytes.length - 2) {
             return Optional.empty();
@@ -34,7 +35,7 @@ record Element(int tag, int start, int content, long end) {
         int first = bytes[start + 1] & 0xff;
         int content = start + 2;
         if ((tag & LONG_TAG) == LONG_TAG) {
-            // The number follows in base 128, where only leading zeros come before a small one.
+            // The tag number follows in base 128. A small number can only be preceded by zero digits, so skip those.
             int at = start + 1;
             while (at < bytes.length - 1 && bytes[at] == (byte) 0x80) {
                 at++;
@@ -56,7 +57,7 @@ record Element(int tag, int start, int content, long end) {
         return Optional.of(new Element(tag, start, after, after + length));
     }
 
-    /** Its first elements, as far as the bytes have their headers. */
+    /** Returns up to {@code most} child elements, as far as the bytes contain their headers. */
     List<Element> children(byte[] bytes, int most) {
         List<Element> children = new ArrayList<>();
         Optional<Element> next = at(bytes, content);

@@ -13,18 +13,19 @@ import org.ferrohsm.core.admin.SignatureFormat;
 import org.ferrohsm.core.ck.Ckm;
 
 /**
- * The first and the last bytes of a file. They tell whether its signature would be one of something else too
- * (docs/spec/signed-files.md). The pages have the same in {@code meaning.js}.
+ * Collects the first and last bytes of a file, to detect whether its signature would also be a valid signature of
+ * something else, such as a certificate (docs/spec/signed-files.md). The web pages have the same logic in
+ * {@code meaning.js}.
  */
 public final class FileEnds extends OutputStream {
     private static final int START = 1 << 16;
     private static final int END = 10;
     private static final int TRAILER = 6;
 
-    /** The name that {@code cert sign} gives what waits for approval. */
+    /** The suffix that {@code cert sign} gives the file of a certificate that is waiting for approval. */
     private static final String UNSIGNED = ".unsigned";
 
-    /** The types of the signatures on keys (RFC 9580 section 5.2.1). */
+    /** The types of OpenPGP signatures on keys (RFC 9580 section 5.2.1). */
     private static final Set<Integer> ON_KEYS = Set.of(0x10, 0x11, 0x12, 0x13, 0x18, 0x19, 0x1f, 0x20, 0x28, 0x30);
 
     private final ByteArrayOutputStream start = new ByteArrayOutputStream();
@@ -45,7 +46,11 @@ public final class FileEnds extends OutputStream {
         length += count;
     }
 
-    /** Why one bare signature must not be taken for that of the file. Whoever names a file as the command does means a certificate. */
+    /**
+     * Returns why a bare signature (one without a file format) of this file would also sign something else, or empty if
+     * it would not. An unsigned certificate is accepted if its name ends with {@code .unsigned}, because whoever uses
+     * that name means to issue a certificate.
+     */
     public Optional<String> objection(String name, long mechanism) {
         if (isX509() && !name.endsWith(UNSIGNED)) {
             return Optional.of(
@@ -55,7 +60,10 @@ public final class FileEnds extends OutputStream {
         return passesForOpenPgp(mechanism);
     }
 
-    /** Like {@link #objection}, for a file of a set. */
+    /**
+     * Checks a file of a set of files, as {@link #objection} does for a single file. An unsigned certificate is always
+     * refused.
+     */
     public Optional<String> objectionInSet(SignatureFormat format, long mechanism) {
         if (isX509()) {
             return Optional.of(
@@ -64,7 +72,7 @@ public final class FileEnds extends OutputStream {
         return format.isOpenPgp() ? Optional.empty() : passesForOpenPgp(mechanism);
     }
 
-    /** Whether its signature would issue a certificate or a revocation list. */
+    /** Whether a signature of the file could issue a certificate or a revocation list. */
     public boolean isX509() {
         return UnsignedX509.resembles(start.toByteArray(), length);
     }
@@ -80,7 +88,10 @@ public final class FileEnds extends OutputStream {
                 : Optional.empty();
     }
 
-    /** The version, 0xFF and the length of the hashed fields, which has eight bytes in version 5 (RFC 9580 section 5.2.4). */
+    /**
+     * Whether the file ends with an OpenPGP signature trailer: the version, 0xFF and the length of the hashed fields.
+     * The length has eight bytes in version 5, and otherwise four (RFC 9580 section 5.2.4).
+     */
     private boolean hasTrailer() {
         int version = end.get(END - TRAILER);
         return (version >= 4
@@ -90,7 +101,10 @@ public final class FileEnds extends OutputStream {
                 || (end.get(0) == 5 && end.get(1) == -1 && Long.compareUnsigned(end.getLong(2), length) <= 0);
     }
 
-    /** Version 3 hashes a key after 0x99 and its length, and ends with only the type and the time. */
+    /**
+     * Whether the file looks like the input of a version 3 OpenPGP signature on a key. That input begins with 0x99, a
+     * length and the key, and ends with only the signature's type and time.
+     */
     private boolean isOldKeySignature() {
         byte[] first = start.toByteArray();
         return first.length > END
@@ -99,7 +113,10 @@ public final class FileEnds extends OutputStream {
                 && ON_KEYS.contains((int) end.get(END - 5));
     }
 
-    /** In OpenPGP, EdDSA's message is a digest. Nobody can find a long one that is text. */
+    /**
+     * Whether the file could be a digest, which is what EdDSA signs in OpenPGP. A text of 48 or 64 bytes is not taken
+     * for one, because nobody can find an input whose digest is so long and entirely printable.
+     */
     private boolean isLikeDigest() {
         return length == 20
                 || length == 28

@@ -24,12 +24,21 @@ import org.ferrohsm.crypto.mechanism.family.ExternalMu;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.jspecify.annotations.Nullable;
 
-/** The input of one signature, as far as the token needs it to tell its format and to describe it to approvers. */
+/**
+ * Collects the input of one signature, as far as the token needs it to determine its format and to describe it to
+ * approvers.
+ */
 public final class SignedInput {
-    /** Ends the description of a request that no file matches. The command and the pages look for it. */
+    /**
+     * The marker in the description of a request that no file can match. The command and the web pages search for this
+     * text.
+     */
     public static final String UNUSUAL = "(not an ordinary signature)";
 
-    /** Precedes the public key's hash in a description. The pages look for it too. */
+    /**
+     * The text before the public key's hash (tr) in the description of a request to sign an ML-DSA external mu. The web
+     * pages search for it too.
+     */
     private static final String MU_UNDER = "take the data for an external mu, with tr ";
 
     private static final Pattern KEY_HASH = Pattern.compile(MU_UNDER + "([0-9a-f]{128})");
@@ -43,10 +52,13 @@ public final class SignedInput {
     private final @Nullable SignedFormat framed;
     private long length;
 
-    /** All of the input, while that can be DER. */
+    /** The whole input so far; null if the input cannot be DER or is too long to parse. */
     private @Nullable ByteArrayOutputStream der;
 
-    /** {@code framed} is the format in which the token has built the input; null if the caller brings it. */
+    /**
+     * Starts with an empty input. {@code framed} is the format in which the token has built the input, or null if the
+     * caller supplies the input.
+     */
     public SignedInput(HsmObject key, MechanismCall call, @Nullable SignedFormat framed) {
         this.key = key;
         this.call = call;
@@ -65,17 +77,20 @@ public final class SignedInput {
         }
     }
 
-    /** How many bytes it keeps in memory. */
+    /** Returns how many bytes of input are buffered in memory. */
     public int held() {
         return der == null ? 0 : der.size();
     }
 
-    /** What it can turn out to be. */
+    /** Returns the formats that the input can turn out to have, before it is complete. */
     public Set<SignedFormat> possibleFormats() {
         return framed != null ? Set.of(framed) : canBeParsed() ? BARE_OR_X509 : BARE;
     }
 
-    /** What it is, once it is whole. It has two formats if it is the key's own certificate or request, which any key may need. */
+    /**
+     * Returns the formats of the complete input. The signing key's own certificate or certificate request counts as
+     * both bare and X.509, because any key may need to sign those.
+     */
     public Set<SignedFormat> formats() {
         return framed != null
                 ? Set.of(framed)
@@ -83,7 +98,10 @@ public final class SignedInput {
                         .orElse(BARE);
     }
 
-    /** What approvers must know beyond the key and the mechanism, once it is whole. */
+    /**
+     * Describes what approvers must know about the complete input beyond the key and the mechanism; empty if there is
+     * nothing.
+     */
     public Optional<String> effect() {
         if (framed != null) {
             return Optional.empty();
@@ -98,8 +116,8 @@ public final class SignedInput {
     }
 
     /**
-     * The hash of the public key in the description of a request for mu. Empty unless there is exactly one, since a description also
-     * quotes the requester's words.
+     * Extracts the public key's hash from the description of a request to sign an external mu. Returns empty unless
+     * there is exactly one hash, because a description also quotes text that the requester has chosen.
      */
     public static Optional<byte[]> keyHashIn(String description) {
         List<String> found = KEY_HASH.matcher(description)
@@ -109,7 +127,7 @@ public final class SignedInput {
         return found.size() == 1 ? Optional.of(HexFormat.of().parseHex(found.get(0))) : Optional.empty();
     }
 
-    /** All of it, if it may be DER and nothing about its signature is unusual. */
+    /** Returns the whole input if it may be DER and nothing about its signature is unusual. */
     public Optional<byte[]> ordinaryDer() {
         return der == null || oddity().isPresent() ? Optional.empty() : Optional.of(der.toByteArray());
     }
@@ -122,7 +140,10 @@ public final class SignedInput {
         return der == null ? Optional.empty() : UnsignedX509.read(der.toByteArray(), publicKey());
     }
 
-    /** A request has neither the parameters nor the key's size, so only the token can tell this. */
+    /**
+     * Describes what makes the signature unusual: a context, an uncommon hash, or a digest that the key truncates. Only
+     * the token can tell, because a request contains neither the mechanism's parameters nor the key's size.
+     */
     private Optional<String> oddity() {
         MechanismParameters given = call.parameters();
         byte[] context = given instanceof EddsaParameters eddsa
@@ -148,7 +169,10 @@ public final class SignedInput {
                 : Optional.empty();
     }
 
-    /** ECDSA and DSA ignore what is longer than their group's order (FIPS 186-5 section 6.4.1). */
+    /**
+     * Returns how many bytes of a digest the key uses. ECDSA and DSA ignore the bits beyond the length of their group's
+     * order (FIPS 186-5 section 6.4.1).
+     */
     private int usedBytes() {
         if (call.type() == Ckm.CKM_DSA) {
             return new BigInteger(1, key.attributes().bytes(Cka.CKA_SUBPRIME)).bitLength() / Byte.SIZE;
@@ -156,7 +180,7 @@ public final class SignedInput {
         if (call.type() != Ckm.CKM_ECDSA) {
             return Integer.MAX_VALUE;
         }
-        // The point follows a byte for unused bits, and one that says that it is not compressed.
+        // Two bytes precede the coordinates: the count of unused bits, and the marker of an uncompressed point.
         byte[] info = publicKey();
         return Element.at(info, 0).stream()
                 .flatMap(whole -> whole.children(info, 2).stream().skip(1))

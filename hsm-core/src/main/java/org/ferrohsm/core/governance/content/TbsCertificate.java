@@ -7,19 +7,27 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes a certificate's signed part readable for Java, which parses only whole certificates. */
+/**
+ * Turns a TBSCertificate, the signed part of a certificate, into a certificate with a dummy signature. Java parses only
+ * whole certificates.
+ */
 public final class TbsCertificate {
     private static final int LONGEST = 16 * 1024;
 
-    /** A tag, and room for two bytes of length. */
+    /** The header of a SEQUENCE with a two-byte length, which is still zero. */
     private static final int SEQUENCE_WITH_LENGTH = 0x3082_0000;
 
-    /** A BIT STRING of zeros. With it, the length always takes two bytes. */
+    /**
+     * The dummy signature: a BIT STRING of zeros. It is so long that the certificate's length always takes two bytes.
+     */
     private static final byte[] NO_SIGNATURE = Arrays.copyOf(new byte[] {3, (byte) 0x82, 1, 0}, 4 + 256);
 
     private TbsCertificate() {}
 
-    /** The data with their algorithm and a signature of zeros; empty if they cannot be a TBSCertificate. */
+    /**
+     * Returns a certificate made of the data, their signature algorithm and a signature of zeros. It is empty if the
+     * data cannot be a TBSCertificate.
+     */
     public static Optional<byte[]> completed(byte[] data) {
         List<Element> fields = Element.at(data, 0)
                 .filter(whole -> whole.end() == data.length && data.length <= LONGEST)

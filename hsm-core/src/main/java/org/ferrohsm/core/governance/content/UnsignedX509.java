@@ -21,15 +21,18 @@ import org.ferrohsm.core.text.DistinguishedName;
 import org.ferrohsm.core.text.Printable;
 
 /**
- * The signed part of a certificate, a revocation list (RFC 5280) or a certificate request (RFC 2986).
+ * The to-be-signed part of a certificate, a revocation list (RFC 5280) or a certificate request (RFC 2986).
  *
- * @param effect what its signature does, in words
- * @param isOwn whether it only speaks of the key that signs it
+ * @param effect what signing it does, in words
+ * @param isOwn whether it is a certificate or a request for the signing key itself
  */
 public record UnsignedX509(String effect, boolean isOwn) {
     private static final int LONGEST_NAMES = 600;
 
-    /** Empty unless all of {@code data} is one. {@code signer} is a SubjectPublicKeyInfo. */
+    /**
+     * Parses {@code data}, and returns empty unless all of it is such a structure. {@code signer} is the
+     * SubjectPublicKeyInfo of the signing key. A certificate request is recognised only if it is for that key.
+     */
     public static Optional<UnsignedX509> read(byte[] data, byte[] signer) {
         List<Element> fields = Element.at(data, 0)
                 .filter(whole -> whole.tag() == Element.SEQUENCE && whole.end() == data.length)
@@ -66,7 +69,7 @@ public record UnsignedX509(String effect, boolean isOwn) {
         }
     }
 
-    /** The platform reads only what is signed. */
+    /** Wraps the data with a dummy signature, because Java parses only signed certificates and revocation lists. */
     private static InputStream withEmptySignature(byte[] data, byte[] algorithm) {
         byte[] signature = {0x03, 0x02, 0x00, 0x00};
         int length = data.length + algorithm.length + signature.length;
@@ -106,10 +109,11 @@ public record UnsignedX509(String effect, boolean isOwn) {
     }
 
     /**
-     * Whether a verifier could take a file for a certificate or a list, once it is signed. This errs on the side of yes: verifiers
-     * accept more than {@link #read}, and OpenPGP adds bytes to the end.
+     * Whether a verifier could accept a file as a certificate or a revocation list once it is signed. In doubt the
+     * answer is yes, because verifiers accept more than {@link #read} does, and OpenPGP appends bytes to the data that
+     * it signs.
      *
-     * @param start the first of its {@code length} bytes
+     * @param start the first bytes of the file, whose whole size is {@code length}
      */
     static boolean resembles(byte[] start, long length) {
         Optional<Element> whole =

@@ -1,6 +1,9 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-/** What a signature is of: the format of its input, and whether a file is that input. */
+/**
+ * Inspects the input of a signature: which format it has, and whether the signature of a file would also sign something
+ * else.
+ */
 @NullMarked
 package org.ferrohsm.core.governance.content;
 

@@ -10,12 +10,12 @@ import org.ferrohsm.audit.record.RequesterId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The facts about a call that a policy module gets, apart from the data.
+ * The facts about a call that a policy module receives, apart from the data.
  *
- * @param mechanism the name of a CKM_*, empty if the operation has none
+ * @param mechanism the name of the CKM_* mechanism; empty if the operation has none
  */
 public record CallFacts(String operation, String mechanism, String label, Set<String> tags, RequesterId requester) {
-    /** The input for a module. {@code message} is null for an operation that has none. */
+    /** Builds the input for a module. {@code message} is null for an operation that has no message. */
     public ModuleInput input(@Nullable Message message, boolean showsData) {
         String json = "{"
                 + (message == null ? "" : "\"data-sha256\":\"" + HexFormat.of().formatHex(message.sha256()) + "\",")
@@ -29,7 +29,10 @@ public record CallFacts(String operation, String mechanism, String label, Set<St
                 json.getBytes(StandardCharsets.UTF_8), message != null && showsData ? message.start() : new byte[0]);
     }
 
-    /** RFC 8785 section 3.2.2.2. Not left to a library, whose next version may escape differently. */
+    /**
+     * Encodes a JSON string as RFC 8785 section 3.2.2.2 requires. No library is used, because its next version might
+     * escape differently.
+     */
     private static String quoted(String text) {
         StringBuilder json = new StringBuilder("\"");
         text.chars().forEach(character -> {

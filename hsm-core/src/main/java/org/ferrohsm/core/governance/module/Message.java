@@ -12,9 +12,9 @@ import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.sandbox.Limits;
 
 /**
- * The data that a key signs, encrypts or decrypts, as far as policy modules can know it.
+ * The data that a key signs, encrypts or decrypts, reduced to what a policy module can be shown.
  *
- * @param start its first 64 KiB
+ * @param start the first 64 KiB of the data
  */
 public record Message(byte[] sha256, long length, byte[] start) {
     private static final int DIGEST = 32;
@@ -28,8 +28,9 @@ public record Message(byte[] sha256, long length, byte[] start) {
     }
 
     /**
-     * Whether it has the size of a symmetric key and is not text. Then it probably stands for data that is encrypted elsewhere. Of
-     * random keys, fewer than one in 100,000 of the shortest are text, and one in ten billion of those with 32 bytes.
+     * Whether the message has the size of a symmetric key and is not text. Such a message is probably a data key, and
+     * the real data is encrypted elsewhere. A random key is rarely mistaken for text: fewer than one in 100,000 with 16
+     * bytes, and one in ten billion with 32 bytes.
      */
     public boolean looksLikeKey() {
         return KEY_LENGTHS.contains(length)
@@ -46,7 +47,7 @@ public record Message(byte[] sha256, long length, byte[] start) {
                 .array();
     }
 
-    /** Reads what {@link #encode} has written, and the token has sealed since. */
+    /** Parses the output of {@link #encode}. It does not validate the bytes, because the token has kept them sealed. */
     public static Message decode(byte[] bytes) {
         return new Message(
                 Arrays.copyOf(bytes, DIGEST),
@@ -54,7 +55,7 @@ public record Message(byte[] sha256, long length, byte[] start) {
                 Arrays.copyOfRange(bytes, DIGEST + Long.BYTES, bytes.length));
     }
 
-    /** Collects a message of any length. */
+    /** Collects a message of any length, part by part. */
     public static final class Parts {
         private final MessageDigest digest = HostJce.sha256();
         private final ByteArrayOutputStream start = new ByteArrayOutputStream();
@@ -66,12 +67,12 @@ public record Message(byte[] sha256, long length, byte[] start) {
             length += part.length;
         }
 
-        /** How many bytes it keeps in memory. */
+        /** Returns how many bytes of the message are buffered in memory. */
         public int held() {
             return start.size();
         }
 
-        /** To be called once. */
+        /** Returns the whole message. Call it only once. */
         public Message joined() {
             return new Message(digest.digest(), length, start.toByteArray());
         }

@@ -10,12 +10,15 @@ import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.sandbox.Limits;
 
 /**
- * The bytes of a module.
+ * The code of a policy module.
  *
- * @param sha256 their digest as a policy names it, in hexadecimal
+ * @param sha256 the code's SHA-256 in hexadecimal, by which a policy refers to the module
  */
 public record ModuleCode(String sha256, byte[] bytes) {
-    /** Refuses, with ARGUMENTS_BAD, what is empty or too large. {@code name} is what messages call it. */
+    /**
+     * Wraps and hashes a module's code. Throws ARGUMENTS_BAD if it is empty or too large. {@code name} identifies the
+     * module in that error.
+     */
     public static ModuleCode of(String name, byte[] bytes) {
         if (bytes.length == 0 || bytes.length > Limits.MODULE_BYTES) {
             throw Fault.ARGUMENTS_BAD.because(
@@ -24,12 +27,12 @@ public record ModuleCode(String sha256, byte[] bytes) {
         return new ModuleCode(HexFormat.of().formatHex(HostJce.sha256().digest(bytes)), bytes);
     }
 
-    /** For messages, where the file's name is not known. */
+    /** Describes the module by its digest, for messages in which the file's name is not known. */
     public String described() {
         return "the file with the SHA-256 " + sha256;
     }
 
-    /** Refuses, with ARGUMENTS_BAD, a module that the policy does not name. */
+    /** Returns this module, or throws ARGUMENTS_BAD if the policy does not name it. */
     public ModuleCode requireIn(PolicyDocument policy, String name) {
         if (!policy.modules().containsKey(sha256)) {
             throw Fault.ARGUMENTS_BAD.because(name + " is not a module of this policy: its SHA-256 is " + sha256
@@ -41,7 +44,9 @@ public record ModuleCode(String sha256, byte[] bytes) {
         return this;
     }
 
-    /** Refuses, with ARGUMENTS_BAD, a policy that names a module which is not at hand. */
+    /**
+     * Throws ARGUMENTS_BAD if the policy names a module that is not available. {@code atHand} tests a module's SHA-256.
+     */
     public static void requireAll(PolicyDocument policy, Predicate<String> atHand, String remedy) {
         policy.modules().forEach((sha256, rule) -> {
             if (!atHand.test(sha256)) {

@@ -10,11 +10,11 @@ import org.ferrohsm.core.governance.approval.Digests;
 /**
  * The whole input of a policy module for one decision.
  *
- * @param facts canonical JSON
- * @param data empty unless the rule has {@code sees-data}
+ * @param facts the {@link CallFacts} as canonical JSON
+ * @param data the message; empty unless the rule has {@code sees-data}
  */
 public record ModuleInput(byte[] facts, byte[] data) {
-    /** What stands for it in the audit log, in hexadecimal. */
+    /** Returns the digest that identifies this input in the audit log, in hexadecimal. */
     public String digest() {
         MessageDigest digest = Digests.begin("ferrohsm-module-input-v1");
         digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(facts.length).array());

@@ -11,14 +11,14 @@ import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.ck.Ckm;
 
 /**
- * One decision of a module, as its audit record has it.
+ * One decision of a module, as it is recorded in the audit log.
  *
  * @param module the module's SHA-256
  * @param input the digest of its input
  * @param answer the name of an {@link Outcome.Kind}
  */
 public record ModuleRun(String module, CallFacts facts, String input, long steps, String answer) {
-    /** Adds it to a record, which already has the mechanism. */
+    /** Adds the decision to an audit record, which must already have the mechanism. */
     public AuditEvent.Builder addTo(AuditEvent.Builder event) {
         if (!facts.tags().isEmpty()) {
             event.detail("tags", String.join(",", new TreeSet<>(facts.tags())));
@@ -32,7 +32,10 @@ public record ModuleRun(String module, CallFacts facts, String input, long steps
                 .detail("answer", answer);
     }
 
-    /** The decision in a record, empty if it has none. Texts of over 256 characters have been cut. */
+    /**
+     * Reads the decision from an audit record; empty if the record has none. The log has truncated any text of over 256
+     * characters.
+     */
     public static Optional<ModuleRun> in(AuditEvent event) {
         Long mechanism = event.mechanism();
         CallFacts facts = new CallFacts(

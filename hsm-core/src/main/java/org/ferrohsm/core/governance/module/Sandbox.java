@@ -14,11 +14,16 @@ import org.ferrohsm.sandbox.Outcome;
 import org.ferrohsm.sandbox.Outcome.Kind;
 import org.jspecify.annotations.Nullable;
 
-/** Runs modules in a child process, one at a time. The process starts when it is first needed, and again after it has failed. */
+/**
+ * Runs modules in a child process, one at a time. The process starts when it is first needed, and again after it has
+ * failed.
+ */
 public final class Sandbox implements AutoCloseable {
     private static final Duration TO_DECIDE = Duration.ofSeconds(5);
 
-    /** Java's start and the parsing of a module, or the decisions of those who came first. */
+    /**
+     * The timeout for starting the JVM and parsing a module. It also limits the wait for earlier callers' decisions.
+     */
     private static final Duration TO_GET_READY = Duration.ofSeconds(30);
 
     private static final byte[] NOTHING = new byte[0];
@@ -36,7 +41,7 @@ public final class Sandbox implements AutoCloseable {
         this.toDecide = toDecide;
     }
 
-    /** Refuses, with ARGUMENTS_BAD and the cause, a module that could never decide. */
+    /** Validates a module. Throws ARGUMENTS_BAD with the cause if the module could never make a decision. */
     public void check(ModuleCode module, String name) {
         Outcome outcome = ask(new Order(false, module.sha256(), NOTHING, NOTHING, NOTHING), module::bytes);
         if (outcome.kind() != Kind.VALID) {
@@ -45,9 +50,9 @@ public final class Sandbox implements AutoCloseable {
     }
 
     /**
-     * One decision.
+     * Runs a module for one decision.
      *
-     * @param code asked only if the process does not have the module yet
+     * @param code supplies the module's code; it is called only if the process has not loaded the module yet
      * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR if the process dies or does not answer in time
      */
     public Outcome decide(String sha256, Supplier<byte[]> code, ModuleInput input) {

@@ -16,12 +16,15 @@ import java.util.stream.Collectors;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.platform.UnpackedFiles;
 
-/** The class path of the sandbox's process: the jars where they lie, or copies of those that are nested in another. */
+/**
+ * Finds the class path of the sandbox process. Plain jars are used where they are, and jars that are nested in another
+ * jar are copied to temporary files.
+ */
 final class SandboxJars implements AutoCloseable {
-    /** Where the class loader of ferrohsm-embedded has them, by number. */
+    /** The resource prefix under which the class loader of ferrohsm-embedded provides the nested jars, by number. */
     private static final String NESTED = "META-INF/ferrohsm/sandbox/";
 
-    /** A class of each jar. They are not loaded in this process. */
+    /** One class from each jar, by which the jar is located. These classes are not loaded in this process. */
     private static final List<String> CLASSES = List.of(
             "org/ferrohsm/sandbox/Main.class", "run/endive/runtime/Instance.class", "run/endive/wasm/Parser.class");
 
@@ -70,7 +73,7 @@ final class SandboxJars implements AutoCloseable {
         return entries.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
 
-    /** Deletes the copies. A process that has answered has them open. */
+    /** Deletes the temporary copies. That is safe once the process has answered, because it then has them open. */
     @Override
     public void close() {
         copies.close();

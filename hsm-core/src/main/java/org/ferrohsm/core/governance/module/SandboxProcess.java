@@ -17,9 +17,15 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.sandbox.Order;
 import org.ferrohsm.sandbox.Outcome;
 
-/** One child JVM. It has none of this process's environment or open files, and ends when its input does. */
+/**
+ * The child JVM that runs modules. It inherits neither the environment nor the open files of this process, and exits
+ * when its standard input is closed.
+ */
 final class SandboxProcess implements AutoCloseable {
-    /** It is small, and writes neither a file nor anything but answers to its standard output. */
+    /**
+     * The JVM's options. They keep it small, and keep it from writing files or anything but answers to its standard
+     * output.
+     */
     private static final List<String> OPTIONS = List.of(
             "-Xmx64m",
             "-Xss8m",
@@ -27,7 +33,7 @@ final class SandboxProcess implements AutoCloseable {
             "-XX:+UseSerialGC",
             "-XX:CompressedClassSpaceSize=32m",
             "-XX:ReservedCodeCacheSize=32m",
-            // The interpreter's loop is one such method.
+            // Lets the JIT compile the interpreter's main loop, which is a huge method.
             "-XX:-DontCompileHugeMethods",
             "-XX:-OmitStackTraceInFastThrow",
             "-XX:-UsePerfData",
@@ -54,7 +60,7 @@ final class SandboxProcess implements AutoCloseable {
         orders = new DataOutputStream(process.getOutputStream());
         outcomes = new DataInputStream(process.getInputStream());
         timer.setRemoveOnCancelPolicy(true);
-        // Its thread ends by itself, so that nothing can be scheduled too late.
+        // The timer's thread ends when it is idle. So the timer is never shut down, and never rejects a late task.
         timer.setKeepAliveTime(1, TimeUnit.SECONDS);
         timer.allowCoreThreadTimeOut(true);
     }
@@ -68,7 +74,7 @@ final class SandboxProcess implements AutoCloseable {
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(new File("/")).redirectError(ProcessBuilder.Redirect.DISCARD);
         builder.environment().clear();
-        // In a locale of ASCII, Java cannot open jars in a folder with other letters in its name.
+        // In an ASCII locale, Java cannot open jars in a folder whose name has other characters.
         builder.environment().put("LC_ALL", "C.UTF-8");
         try {
             return new SandboxProcess(builder.start(), jars);
@@ -85,7 +91,10 @@ final class SandboxProcess implements AutoCloseable {
         return !abandoned && process.isAlive();
     }
 
-    /** DEVICE_ERROR, and the end of the process, unless it answers in time. */
+    /**
+     * Sends an order to the process and returns its answer. If none arrives in time, it kills the process and throws
+     * DEVICE_ERROR.
+     */
     Outcome ask(Order order, Duration within) {
         Future<?> alarm = timer.schedule(this::giveUp, within.toMillis(), TimeUnit.MILLISECONDS);
         try {
