@@ -43,8 +43,8 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
 /**
- * The changes of a token's policy and approvers. The first approvers are enrolled without votes, until the first policy is applied.
- * From then on, that policy's quorum approves every change.
+ * Changes a token's policy and approvers, and takes votes on its requests. Until the first policy is in force,
+ * approvers are enrolled without votes. From then on, the policy's administration quorum approves every change.
  */
 public final class Administration {
     private static final String PEOPLE_PURPOSE = "ferrohsm-people-v1";
@@ -56,11 +56,12 @@ public final class Administration {
     }
 
     /**
-     * Puts a policy in force once its quorum, or that of the policy before, has approved it.
+     * Puts a policy in force once the administration quorum of the current policy has approved it. A token's first
+     * policy is approved by its own administration quorum.
      *
-     * @param clients those of the token, so that approvers learn who loses keys
-     * @param check runs in the transaction that puts it in force
-     * @throws HsmException ARGUMENTS_BAD if it is not one that this token can have; FUNCTION_REJECTED until it is approved
+     * @param clients the token's clients, so that approvers learn which of them lose access to keys
+     * @param check runs in the transaction that puts the policy in force
+     * @throws HsmException ARGUMENTS_BAD if this token cannot have the policy; FUNCTION_REJECTED until it is approved
      */
     public void apply(
             UUID token,
@@ -110,7 +111,7 @@ public final class Administration {
         });
     }
 
-    /** Whether some token of the store has a policy of format 2. */
+    /** Whether any token in the store has a policy of format 2 or later. */
     public boolean anyAdministersEverything() {
         return governance
                 .slots()
@@ -119,7 +120,7 @@ public final class Administration {
                 .anyMatch(inForce -> inForce.policy().administersEverything());
     }
 
-    /** Refuses a policy that is not newer than the one in force, or goes back to format 1. */
+    /** Refuses a policy whose version is not higher than that of the policy in force, or that goes back to format 1. */
     public static void requireNewer(PolicyDocument policy, PolicyDocument activePolicy) {
         if (activePolicy.administersEverything() && !policy.administersEverything()) {
             throw Fault.ARGUMENTS_BAD.because("the policy in force has \"ferrohsm-policy\": " + activePolicy.format()
@@ -132,7 +133,10 @@ public final class Administration {
         }
     }
 
-    /** Stores a policy, and ends the requests that were opened under the one before. */
+    /**
+     * Stores a policy, and returns the audit records. It closes all open requests except reviews, and removes the kept
+     * signatures.
+     */
     List<AuditEvent.Builder> putPolicy(
             StoreWriter tx, GovernanceState state, GovernedAction governedAction, byte[] text) {
         List<AuditEvent.Builder> events = new ArrayList<>();
@@ -158,9 +162,10 @@ public final class Administration {
     }
 
     /**
-     * Enrols or changes the keys of one person in one change, once that is approved.
+     * Enrols or changes the keys of one person in a single change. If a policy is in force, that needs approval.
      *
-     * @throws HsmException ARGUMENTS_BAD, FUNCTION_REJECTED until it is approved
+     * @throws HsmException ARGUMENTS_BAD if a key is invalid or a quorum could no longer be met; FUNCTION_REJECTED
+     *     until the change is approved
      */
     public void enroll(UUID token, Requester requester, List<Approver> keys) {
         people(
@@ -201,7 +206,7 @@ public final class Administration {
     }
 
     /**
-     * Takes an approver away once that is approved.
+     * Removes an approver's key. If a policy is in force, that needs approval.
      *
      * @throws HsmException ARGUMENTS_BAD if there is no such approver or a quorum could no longer be met;
      *     FUNCTION_REJECTED until it is approved
@@ -210,7 +215,7 @@ public final class Administration {
         people(token, requester, before -> before.without(name), before -> "remove the approver " + name, name);
     }
 
-    /** Like {@link #remove}, for all keys of a person. */
+    /** Removes all keys of a person, as {@link #remove} does for one key. */
     public void removePerson(UUID token, Requester requester, String person) {
         people(
                 token,
@@ -265,7 +270,10 @@ public final class Administration {
         return Digests.of(PEOPLE_PURPOSE, people);
     }
 
-    /** A change in a transaction; what it gives is thrown after the commit. */
+    /**
+     * A change that runs in a transaction. It returns its refusal instead of throwing it, so that a new request is
+     * committed first.
+     */
     private interface Change {
         Optional<HsmException> make(StoreWriter tx, GovernanceState state);
     }
@@ -297,11 +305,11 @@ public final class Administration {
     }
 
     /**
-     * Takes a vote on an open request.
+     * Casts a vote on an open request.
      *
-     * @return the request with it
-     * @throws HsmException ARGUMENTS_BAD if there is no such request; FUNCTION_REJECTED, with the reason, if the vote does
-     *     not count or the request is over
+     * @return the request's record, with the vote
+     * @throws HsmException ARGUMENTS_BAD if there is no such request; FUNCTION_REJECTED, with the reason, if the vote
+     *     does not count or the request has ended
      */
     public RequestRecord vote(UUID token, UUID request, Vote vote) {
         request(token, request)
@@ -335,7 +343,10 @@ public final class Administration {
         return after;
     }
 
-    /** A stolen key must not be able to stop its own removal. */
+    /**
+     * Refuses a denial or a revocation by a person whose key the request only removes or replaces. Otherwise a stolen
+     * key could block its own removal.
+     */
     private static void requireNoVeto(StoreReader tx, GovernanceState state, Request request, Vote vote) {
         People people = Governance.people(tx, state);
         people.with(vote.key())
@@ -351,7 +362,10 @@ public final class Administration {
                 });
     }
 
-    /** Closes a request for its requester. A review cannot be withdrawn, because it checks on the requester. */
+    /**
+     * Closes a request on behalf of its requester. A review cannot be withdrawn, because it is a check on the
+     * requester.
+     */
     public void withdraw(UUID token, Requester requester, UUID request) {
         change(token, (tx, state) -> {
             RequestRecord record = governance
@@ -371,23 +385,29 @@ public final class Administration {
         });
     }
 
-    /** The open requests, oldest first; what is overdue is shown as what it is once somebody touches it. */
+    /**
+     * Returns the open requests, oldest first. An overdue request is included with its stored state, until some change
+     * records its expiry.
+     */
     public List<RequestRecord> requests(UUID token) {
         return read(token, governance.requestStore()::all).orElse(List.of());
     }
 
-    /** A request, open or over. */
+    /** Finds a request by its id, whether it is open or has ended. */
     public Optional<RequestRecord> request(UUID token, UUID id) {
         return read(token, (tx, state) -> governance.requestStore().find(tx, state, id))
                 .flatMap(found -> found);
     }
 
-    /** The approvers. */
+    /** Returns the token's enrolled approvers. */
     public People people(UUID token) {
         return read(token, Governance::people).orElse(People.NOBODY);
     }
 
-    /** Everybody whose vote can count: the approvers, or those who decide the first change while it is open. */
+    /**
+     * Returns everybody whose vote can count. These are the enrolled approvers, except while a token without a policy
+     * has an open request for a change: then they are the approvers that the change lists.
+     */
     public People voters(UUID token) {
         return read(
                         token,
@@ -403,7 +423,10 @@ public final class Administration {
                 .orElse(People.NOBODY);
     }
 
-    /** Only in the first change do people vote on their own admission: there is nobody else to ask. */
+    /**
+     * Returns who may vote on a request. The change that brings a token's first policy is decided by the approvers that
+     * it lists, because there is nobody else to ask. Only there do people vote on their own enrolment.
+     */
     private static People voters(StoreReader tx, GovernanceState state, RequestRecord record) {
         People enrolled = Governance.people(tx, state);
         if (record.request().subject().operation() != GovernedOperation.CHANGE
@@ -415,12 +438,15 @@ public final class Administration {
                 .orElse(enrolled);
     }
 
-    /** The text that a request for a change or a policy is about. Readers check it with {@link Difference}. */
+    /**
+     * Returns the text of the change, the policy or the list of files that a request is about. Readers check it against
+     * the request with {@link Difference}.
+     */
     public Optional<byte[]> changeText(UUID token, UUID request) {
         return read(token, (tx, state) -> ChangeRows.text(tx, state, request)).flatMap(text -> text);
     }
 
-    /** The changes that were made, newest first. */
+    /** Returns the changes that have been applied, newest first. */
     public List<PastChange> changes(UUID token, int limit) {
         return read(token, (tx, state) -> ChangeRows.past(tx, state, limit)).orElse(List.of());
     }

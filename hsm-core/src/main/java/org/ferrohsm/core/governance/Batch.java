@@ -6,15 +6,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A set of signatures that are approved together, by their meaning and not by the bytes that the key gets. The token computes both
- * from the same input.
+ * A set of signatures that share one approval. Approvers agree to what the signatures mean, such as a list of files,
+ * rather than to the bytes that the key signs. The token computes both from the same input.
  *
  * @param description what approvers read
- * @param parameters stands in the request for the mechanism's, so that no other call can spend its approval
+ * @param parameters replaces the digest of the mechanism's parameters in the request, so that no other kind of call can
+ *     spend the approval
  * @param data the digest that approvers agree to
- * @param text what is kept beside the request for approvers; empty if the description says it all
- * @param details for the record of each signature
- * @param isAdministered whether the policy's administration must approve as well as its rules
+ * @param text the text that is stored with the request for approvers; empty if the description says it all
+ * @param details the details for the audit record of each signature
+ * @param isAdministered whether the administration quorum must approve, in addition to what the key's rules demand
  */
 public record Batch(
         String description,

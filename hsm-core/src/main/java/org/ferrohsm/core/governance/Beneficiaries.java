@@ -16,8 +16,9 @@ import org.ferrohsm.core.governance.people.Approver;
 import org.ferrohsm.store.api.StoreReader;
 
 /**
- * Finds the people to whom a request gives an approver's key, a client or a PIN. A request for a client or a PIN has the names only in its
- * description, which the core has written, and whose beginning is the same in every release.
+ * Finds the people to whom a request gives an approver's key, a client or a PIN. A request for a client or a PIN has
+ * their names only in its description, so that is parsed. This is reliable because the token writes the description
+ * itself, and its beginning is the same in every release.
  */
 final class Beneficiaries {
     private static final Pattern OWNERS = Pattern.compile("^(?:add|change) the client \\S+; owners: ([^;]+)");
@@ -43,7 +44,10 @@ final class Beneficiaries {
         return change.steps(kind).stream().flatMap(step -> step.after().orElse(Fields.NONE).list(field).stream());
     }
 
-    /** Everybody who is an approver after the request. Its approval fits any enrolment that leads to the same approvers. */
+    /**
+     * Returns everybody who is an approver after the request, and not only the new ones. The approval is bound to the
+     * resulting list, so it fits any enrolment that leads to that list.
+     */
     private static Stream<String> approvers(StoreReader tx, GovernanceState state, Request request) {
         return RequestNotes.peopleAfter(tx, state, request).stream()
                 .flatMap(after -> after.all().stream())

@@ -12,9 +12,14 @@ import org.ferrohsm.core.token.Sides;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.entry.EntryKind;
 
-/** Plans which rows of another history's governance book a token takes. Requests are never taken. */
+/**
+ * Plans which rows of a token's governance book {@code store resume} takes from another history of the store, that is,
+ * from a copy that has diverged. Requests are never taken.
+ */
 public final class BookMerge {
-    /** A policy needs its modules and enough people, so these are taken together or not at all. */
+    /**
+     * The kinds of row that are taken together or not at all, because a policy needs its modules and enough approvers.
+     */
     private static final Set<EntryKind> RULES = Set.of(EntryKind.POLICY, EntryKind.POLICY_MODULE, EntryKind.PEOPLE);
 
     private static final Set<EntryKind> OTHERS =
@@ -26,8 +31,11 @@ public final class BookMerge {
     private boolean leavesRules;
 
     /**
-     * @param hasOwnKeys whether this history has objects that the other's policy has never examined
-     * @param onlyRemoves whether a client or an issuer that the other history has added or changed is left
+     * Compares the two histories, and plans the merge.
+     *
+     * @param hasOwnKeys whether this history has objects that the other history's policy has never examined
+     * @param onlyRemoves whether to take only the other history's removals of clients and issuers, and not its
+     *     additions or changes
      */
     public BookMerge(Sides sides, boolean hasOwnKeys, boolean onlyRemoves) {
         this.sides = sides;
@@ -46,7 +54,7 @@ public final class BookMerge {
                 leavesRules = true;
             } else {
                 boolean isRemoved = sides.theirs().entry(sides.token(), name).isEmpty();
-                // The end of a client is stricter than any change of it.
+                // The removal of a client wins a conflict, because it is stricter than any change of the client.
                 boolean endsClient = sides.base().isPresent()
                         && name.startsWith(EntryKind.SERVICE_ROW.entryName(StoredClients.KIND))
                         && isRemoved;
@@ -57,27 +65,30 @@ public final class BookMerge {
         }
     }
 
-    /** Whether this history has got a policy that the other has never had. */
+    /** Whether this history has a policy that the other history has never had. */
     public static boolean hasOwnPolicy(Sides sides) {
         return sides.swapped().choose(EntryKind.POLICY.entryName()) != Sides.Choice.KEEP;
     }
 
-    /** The same for a policy or people. */
+    /** Whether this history has a policy or a list of approvers that the other history has never had. */
     public static boolean hasOwnRules(Sides sides) {
         return hasOwnPolicy(sides) || sides.swapped().choose(EntryKind.PEOPLE.entryName()) != Sides.Choice.KEEP;
     }
 
-    /** Whether the other history's policy or people are not taken. */
+    /** Whether the merge leaves out the other history's changes to the policy, its modules or the approvers. */
     public boolean leavesRules() {
         return leavesRules;
     }
 
-    /** The other rows that both have changed, such as {@code client/app}. */
+    /**
+     * Returns the names of the remaining rows that the merge leaves out, such as {@code client/app}. Usually both
+     * histories have changed them.
+     */
     public List<String> left() {
         return left.stream().map(name -> name.split("/", 3)[2]).toList();
     }
 
-    /** Empty if the other history has no book. */
+    /** Returns the token's governance book in the other history, or empty if it has none there. */
     Optional<GovernanceState> theirs(Ledger ledger) {
         return ledger.restored(sides.theirs(), sides.token());
     }

@@ -17,15 +17,15 @@ import org.ferrohsm.crypto.primitive.Binding;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The canonical encoding of a call's parameters, without its data. It is equal for equal calls of any program, and approvals are
- * bound to it (docs/spec/approval.md).
+ * Encodes a call's parameters, but not its data, in a canonical form. Equal calls have the same encoding in every
+ * program, and approvals are bound to it (docs/spec/approval.md).
  */
 public final class CallBytes {
     private static final String PARAMETERS = "ferrohsm-approval-parameters-v1";
 
     private CallBytes() {}
 
-    /** The digest of a mechanism's parameters, null where there are none. */
+    /** Returns the digest of a mechanism's parameters, or null if there are none. */
     public static byte @Nullable [] parameters(MechanismParameters parameters) {
         if (parameters instanceof NoParameters) {
             return null;
@@ -35,24 +35,24 @@ public final class CallBytes {
         return Digests.of(PARAMETERS, bytes.bytes());
     }
 
-    /** The digest of what an operation is done to, where that is not fed to a {@link GovernedUse}. */
+    /** Returns the digest of an operation's input, for operations that do not pass it through a {@link GovernedUse}. */
     public static byte[] digest(byte[] data) {
         return Digests.of(GovernedUse.DATA, data);
     }
 
-    /** A template's attributes in ascending order of types. */
+    /** Encodes a template's attributes, in ascending order of their types. */
     public static byte[] template(Template template) {
         Binding bytes = Binding.of("template");
         put(bytes, template);
         return bytes.bytes();
     }
 
-    /** What is authenticated beside the data, nothing where there is nothing. */
+    /** Encodes the associated data of an authenticated cipher. Empty data stays empty. */
     public static byte[] associated(byte[] data) {
         return data.length == 0 ? data : Binding.of("associated").with(data).bytes();
     }
 
-    /** A key and its version. */
+    /** Encodes a key's id and revision. */
     public static byte[] key(HsmObject key) {
         Binding bytes = Binding.of("key");
         put(bytes, key);
@@ -92,7 +92,10 @@ public final class CallBytes {
         }
     }
 
-    /** Handles are left out: they are another program's to choose, and the keys behind them take part. */
+    /**
+     * Encodes the components of a record. Object handles are left out because they differ between programs; the keys
+     * that they refer to are encoded instead.
+     */
     private static void components(Binding bytes, Record structure) {
         for (RecordComponent component : structure.getClass().getRecordComponents()) {
             if (component.getName().toLowerCase(Locale.ROOT).endsWith("handle")) {

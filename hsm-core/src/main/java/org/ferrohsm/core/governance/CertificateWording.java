@@ -19,7 +19,7 @@ import org.ferrohsm.core.governance.approval.ShownText;
 import org.ferrohsm.core.governance.content.TbsCertificate;
 import org.ferrohsm.core.text.DistinguishedName;
 
-/** The description of an X.509 certificate for approvers. */
+/** Describes X.509 certificates to approvers. */
 public final class CertificateWording {
     private static final int LONGEST = 1024;
     private static final List<String> USAGES = List.of(
@@ -42,13 +42,13 @@ public final class CertificateWording {
 
     private CertificateWording() {}
 
-    /** All that verifiers usually go by, and the fingerprint. */
+    /** Describes a certificate by all the fields that verifiers usually rely on, and by its fingerprint. */
     public static String full(byte[] der) {
         return "the certificate " + parse(der).map(CertificateWording::content).orElse("that cannot be read")
                 + ", with the SHA-256 " + KeyWording.fingerprint(der);
     }
 
-    /** Enough to recognise it. */
+    /** Describes a certificate by its subject and its fingerprint, which is enough to recognise it. */
     public static String brief(byte[] der) {
         return "the certificate "
                 + parse(der)
@@ -58,12 +58,14 @@ public final class CertificateWording {
                 + "with the SHA-256 " + KeyWording.fingerprint(der);
     }
 
-    /** A name in quotes, whole unless it is far longer than any real one. */
+    /** Quotes a distinguished name. It is truncated only if it is far longer than any real name. */
     public static String name(X500Principal name) {
         return ShownText.quoted(DistinguishedName.text(name), LONGEST);
     }
 
-    /** Empty unless the bytes are exactly a TBSCertificate. */
+    /**
+     * Describes a certificate that is not yet signed. Returns empty unless the bytes are exactly one TBSCertificate.
+     */
     public static Optional<String> unsigned(byte[] data) {
         return TbsCertificate.completed(data)
                 .flatMap(CertificateWording::parse)
@@ -71,7 +73,7 @@ public final class CertificateWording {
                         + KeyWording.fingerprint(parsed.getPublicKey().getEncoded()));
     }
 
-    /** Empty if the bytes are no certificate. */
+    /** Parses a certificate. Returns empty if the bytes are not one. */
     public static Optional<X509Certificate> parse(byte[] der) {
         try {
             return Optional.of((X509Certificate)

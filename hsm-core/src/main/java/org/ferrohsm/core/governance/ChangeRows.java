@@ -22,8 +22,8 @@ import org.ferrohsm.store.entry.StoreEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The texts of changes: beside each request, and as the token's history. They are not in the book, because a text only counts if
- * it has its request's digest.
+ * Stores the texts of changes: the text for each request, and the token's history of applied changes. The governance
+ * book does not list these rows, because a text is accepted only if it has the digest in its request.
  */
 final class ChangeRows {
     private static final EntryCodec<UUID> ID =
@@ -36,7 +36,10 @@ final class ChangeRows {
         return state.beside(tx, textEntry(state, request));
     }
 
-    /** Keeps a text beside the request that a refusal waits for, if it names one. */
+    /**
+     * Stores a change's text for the request that {@code refusal} is waiting for. It does nothing if the refusal names
+     * no request.
+     */
     static void keep(StoreWriter tx, GovernanceState state, HsmException refusal, ChangeText change) {
         UUID request = refusal.request();
         if (request != null && text(tx, state, request).isEmpty()) {
@@ -45,21 +48,24 @@ final class ChangeRows {
         }
     }
 
-    /** Keeps the list of files beside a new request, if it is about one. */
+    /** Stores the list of files for a new request, if the request is about one. */
     static void keepFiles(StoreWriter tx, GovernanceState state, Request request, @Nullable Batch batch) {
         if (batch != null && FileList.isSubjectOf(request)) {
             state.putBeside(tx, textEntry(state, request.id()), batch.text());
         }
     }
 
-    /** Anybody who may ask could otherwise fill the store with long lists. */
+    /**
+     * Deletes the list of files of a request that has ended without a vote. Otherwise anybody who may open requests
+     * could fill the store with long lists.
+     */
     static void dropUndecidedFiles(StoreWriter tx, GovernanceState state, RequestRecord closed) {
         if (closed.votes().isEmpty() && FileList.isSubjectOf(closed.request())) {
             textEntry(state, closed.request().id()).remove(tx);
         }
     }
 
-    /** Removes what is kept beside a request that is over. A change that was made stays in the history. */
+    /** Deletes the text of a request that has ended. A change that was applied stays in the history. */
     static void forget(StoreWriter tx, GovernanceState state, UUID request) {
         text(tx, state, request).ifPresent(text -> {
             StoreEntry<UUID> last = requestEntry(state, ChangeText.digestOf(text));
@@ -74,7 +80,7 @@ final class ChangeRows {
         return state.entry(EntryKind.CHANGE_TEXT, request).as(EntryCodec.EXACT_TEXT);
     }
 
-    /** The newest request for this text, whoever asked. */
+    /** Returns the id of the newest request for this change, whoever opened it. */
     static Optional<UUID> lastRequest(StoreReader tx, GovernanceState state, ChangeText change) {
         return state.beside(tx, requestEntry(state, change.digest()));
     }
@@ -84,7 +90,7 @@ final class ChangeRows {
                 .as(ID);
     }
 
-    /** How many changes have been made. */
+    /** Returns how many changes have been applied. */
     static long count(StoreReader tx, GovernanceState state) {
         return state.beside(tx, state.entry(EntryKind.CHANGE_COUNT).as(EntryCodec.NUMBER))
                 .orElse(0L);
@@ -108,7 +114,7 @@ final class ChangeRows {
         state.putBeside(tx, state.entry(EntryKind.CHANGE_COUNT).as(EntryCodec.NUMBER), number);
     }
 
-    /** Newest first. */
+    /** Returns up to {@code limit} applied changes, newest first. */
     static List<PastChange> past(StoreReader tx, GovernanceState state, int limit) {
         return LongStream.iterate(count(tx, state), number -> number > 0, number -> number - 1)
                 .limit(limit)

@@ -45,7 +45,10 @@ import org.ferrohsm.store.entry.EntryKind;
 import org.ferrohsm.store.entry.StoreEntry;
 import org.jspecify.annotations.Nullable;
 
-/** Requests and commits a change: one transaction spends the approval, and stores and records every step. */
+/**
+ * Requests and applies a change of a token's configuration ({@code ferrohsm apply}). One transaction spends the
+ * approval, stores every step and writes the audit records.
+ */
 public final class Changes {
 
     private final Governance governance;
@@ -58,7 +61,7 @@ public final class Changes {
         this.slots = slots;
     }
 
-    /** A token in one transaction. */
+    /** A read-only view of a token's governance in one transaction. */
     public final class State {
         private final Registry.Rows rows;
 
@@ -82,12 +85,12 @@ public final class Changes {
             return Governance.people(rows.tx(), rows.state());
         }
 
-        /** The modules of the policy in force. */
+        /** Returns the modules of the policy in force. */
         public List<ModuleCode> modules() {
             return Modules.all(rows.tx(), rows.state());
         }
 
-        /** Whether the token was restored from a backup, and that still waits for its review. */
+        /** Whether the token was restored from a backup, and the review of that restore is still pending. */
         public boolean isRestored() {
             return governance.requestStore().all(rows.tx(), rows.state()).stream()
                     .anyMatch(open -> open.state() == RequestState.PENDING
@@ -95,19 +98,25 @@ public final class Changes {
                             && open.request().subject().object() == null);
         }
 
-        /** The digests of the token's claims to identities, from which a change's grants follow. */
+        /**
+         * Returns the digests of the rows that say which identities the token has claimed. What a change grants depends
+         * on those rows, so callers compare the digests to detect a concurrent change.
+         */
         public List<ByteBuffer> claims() {
             List<ByteBuffer> digests = new ArrayList<>();
             rows.state().forEachDigest(EntryKind.LASTING_ROW, (id, digest) -> digests.add(digest));
             return digests;
         }
 
-        /** How many changes have been made. */
+        /** Returns how many changes have been applied. */
         public long count() {
             return ChangeRows.count(rows.tx(), rows.state());
         }
 
-        /** What earlier runs made or found. If one of these is gone, somebody has removed it on purpose. */
+        /**
+         * Returns the items that earlier runs of {@code ferrohsm apply} created or found. If one of them no longer
+         * exists, somebody has removed it on purpose.
+         */
         public Set<String> seen() {
             return rows.state()
                     .beside(rows.tx(), seenEntry())
@@ -121,7 +130,7 @@ public final class Changes {
                     .as(EntryCodec.TEXT);
         }
 
-        /** The open requests for changes. */
+        /** Returns the ids of the open requests for changes, except overdue ones. */
         public List<UUID> openChanges() {
             return governance.requestStore().all(rows.tx(), rows.state()).stream()
                     .filter(open -> open.request().subject().operation() == GovernedOperation.CHANGE
@@ -130,7 +139,7 @@ public final class Changes {
                     .toList();
         }
 
-        /** The open requests that give a person an approver's key, a client or a PIN. */
+        /** Returns the open requests that would give a person an approver's key, a client or a PIN. */
         public List<RequestRecord> requestsFor(String person) {
             return governance.requestStore().all(rows.tx(), rows.state()).stream()
                     .filter(open -> Beneficiaries.of(rows.tx(), rows.state(), open.request())
@@ -138,7 +147,7 @@ public final class Changes {
                     .toList();
         }
 
-        /** The newest request for exactly this change, unless it has run out of time. */
+        /** Returns the newest request for exactly this change, unless it is overdue. */
         public Optional<RequestRecord> request(ChangeText change) {
             return ChangeRows.lastRequest(rows.tx(), rows.state(), change)
                     .filter(id -> ChangeRows.text(rows.tx(), rows.state(), id).isPresent())
@@ -147,7 +156,7 @@ public final class Changes {
         }
     }
 
-    /** A token in the transaction that changes it. */
+    /** Changes a token's configuration within one write transaction. */
     public final class Writer {
         private final StoreWriter tx;
         private final Requester requestedBy;
@@ -167,28 +176,28 @@ public final class Changes {
             return state;
         }
 
-        /** Fetches the rows that a rehearsal has needed together, which keeps the store's lock short. */
+        /** Loads all the rows that a dry run has needed at once, so that the store is locked only briefly. */
         public void prefetch(Rehearsed rehearsed) {
             tx.prefetch(rehearsed::rows);
         }
 
-        /** Stores a row, and records that as {@code action}. */
+        /** Stores a row of the registry, with an audit record of the type {@code action}. */
         public void put(AuditAction action, Registry.Change change) {
             grants.addAll(change.grants());
             events.addAll(new Registry(governance, slots).store(tx, state.rows, requestedBy, action, change));
         }
 
-        /** Stores a row that belongs to another, which has the record. */
+        /** Stores a row without an audit record. The row must belong to another one, whose record covers both. */
         public void put(String row, byte @Nullable [] content) {
             Registry.write(tx, state.rows, new Registry.Change("", false, row, content));
         }
 
-        /** Stores the modules of the change's policy, which have been checked. */
+        /** Stores the modules of the change's policy. They must already have been validated. */
         public void putModules(PolicyDocument policy, List<ModuleCode> modules) {
             Modules.put(tx, governanceState, policy, modules);
         }
 
-        /** Makes any other step, which returns its records. */
+        /** Runs any other kind of step, and collects the audit records that it returns. */
         public void run(Governance.Work work) {
             events.addAll(work.run(tx));
         }
@@ -200,8 +209,9 @@ public final class Changes {
         }
 
         /**
-         * Ends the open requests that would give something to a person who leaves, and returns their ids. Call it first in the change
-         * of {@link #submit}, or before {@link #supersede}, which save its records.
+         * Closes the open requests that would give something to a person who is leaving, and returns their ids. It does
+         * not save its audit records: call it in the {@code first} step of {@link #submit}, or before
+         * {@link #supersede}, which save them.
          */
         public List<UUID> closeRequestsFor(String leaver) {
             List<RequestRecord> open = state.requestsFor(leaver);
@@ -211,7 +221,9 @@ public final class Changes {
             return open.stream().map(each -> each.request().id()).toList();
         }
 
-        /** Ends the open requests for changes that no longer start from what the token has. */
+        /**
+         * Closes the open requests for changes that were planned against a configuration which the token no longer has.
+         */
         public void supersede(Predicate<ChangeText> isOutdated) {
             events.addAll(supersede(
                     request -> ChangeRows.text(tx, governanceState, request.id())
@@ -237,13 +249,16 @@ public final class Changes {
         }
 
         /**
-         * Makes a change if it is approved, or if there is no policy. A token has one open change, so any other ends.
+         * Applies a change if it is approved or if there is no policy, and otherwise opens a request for it. A token
+         * has only one open change, so the requests for any other change are closed.
          *
-         * @param granted what {@link #rehearse} has returned. Under version 2 of the policy, all of it must fit into the request
-         * @param remarks which keys clients gain or lose, and which work without approval. They need not fit, because a policy cannot be applied in parts
-         * @param first runs when the change is made, before a new policy ends all open requests
-         * @param steps makes those that are not about the policy or the approvers
-         * @return the request that it waits for; empty if it has been made
+         * @param granted the grants that {@link #rehearse} has returned. From policy format 2 on, all of them must fit
+         *     into the request's description
+         * @param remarks which keys clients gain or lose, and which keys work without approval. They need not all fit,
+         *     because a policy cannot be applied in parts
+         * @param first runs first when the change is applied, before a new policy closes the open requests
+         * @param steps applies the steps that are not about the policy or the approvers
+         * @return the id of the request that the change is waiting for; empty if the change has been applied
          */
         public Optional<UUID> submit(
                 ChangeText change, List<String> granted, List<String> remarks, Runnable first, Consumer<Writer> steps) {
@@ -253,7 +268,8 @@ public final class Changes {
             if (state.policy()
                     .filter(active -> active.policy().administersEverything())
                     .isPresent()) {
-                // Votes are bound to the change's text, which does not say whose identity a credential takes.
+                // Close a request that does not list all current grants. Votes are bound to the change's text, which
+                // does not say whose identity a credential takes.
                 ended.addAll(supersede(
                         request -> !granted.stream().allMatch(Objects.toString(request.description(), "")::contains),
                         "the change now grants more than the request says"));
@@ -297,7 +313,10 @@ public final class Changes {
             return refusal.map(waiting -> Objects.requireNonNull(waiting.request()));
         }
 
-        /** Every node would wait for a request that its own requester has to approve. */
+        /**
+         * Refuses a change whose quorum cannot be met without the requester. Nobody approves their own request, so
+         * every node would wait for it in vain.
+         */
         private void requireOthers(ActivePolicy deciding) {
             Quorum quorum = deciding.policy().administration().quorum();
             List<Approver> others = deciding.people().withoutPasskeys().all().stream()
@@ -310,7 +329,11 @@ public final class Changes {
             }
         }
 
-        /** The result is the same whoever carries a change out, so a node under another account uses the open request too. */
+        /**
+         * Builds the action for a change. If a request is already open, the action takes that request's requester, so
+         * that a node under another account uses the same request. The result of a change does not depend on who
+         * applies it.
+         */
         private GovernedAction action(
                 ChangeText change, List<String> granted, List<String> remarks, Optional<RequestRecord> open) {
             Requester requester = open.map(record -> record.request().subject().requester())
@@ -355,7 +378,8 @@ public final class Changes {
             ChangeRows.made(tx, governanceState, governedAction.requester(), approval, change);
             long number = state.count();
             for (AuditEvent.Builder event : events) {
-                // Keys are generated in another session, which is nobody's but this change's.
+                // Give every record the requester's session: keys are generated in another one, which only this change
+                // uses.
                 event.detail("part-of-change", number).session(Objects.requireNonNull(requestedBy.session()));
             }
             events.add(governedAction
@@ -371,20 +395,25 @@ public final class Changes {
         return governance.store().read(tx -> reader.apply(new State(tx, keys)));
     }
 
-    /** Runs one transaction, which may call {@link Writer#submit} or {@link Writer#supersede} once. */
+    /**
+     * Runs {@code work} in one write transaction. It may call {@link Writer#submit} or {@link Writer#supersede} once.
+     */
     public <T> T write(TokenKeys keys, Requester requestedBy, Function<Writer, T> work) {
         return governance.store().write(tx -> work.apply(new Writer(tx, keys, requestedBy)));
     }
 
     /**
-     * What steps would do.
+     * The result of a dry run of a change's steps.
      *
-     * @param grants what they grant beyond the change's text, in words
-     * @param rows what they read and write, which {@link Writer#prefetch} takes
+     * @param grants what the steps grant beyond the change's text, in words
+     * @param rows the rows that the steps read and write, for {@link Writer#prefetch}
      */
     public record Rehearsed(List<String> grants, List<RowKey> rows) {}
 
-    /** Makes steps without the store's lock and without storing them, so that nobody is asked to approve what the token would refuse. */
+    /**
+     * Runs a change's steps as a dry run, which takes no lock and stores nothing. This way nobody is asked to approve a
+     * change that the token would refuse.
+     */
     public Rehearsed rehearse(TokenKeys keys, Requester requestedBy, Consumer<Writer> steps) {
         List<String> grants = new ArrayList<>();
         List<RowKey> rows = governance.store().dryRun(tx -> {

@@ -29,14 +29,14 @@ import org.ferrohsm.store.api.StoreReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answers of a policy's modules about one operation. They are asked before the transaction, which would otherwise hold the lock
- * of the whole cluster while they run.
+ * The answers of a policy's modules about one operation. The modules run before the transaction begins, because it
+ * would otherwise hold the lock of the whole cluster while they run.
  */
 final class Consultation {
-    /** Where no module has been asked. */
+    /** The result if no module has been asked. */
     static final Consultation NONE = new Consultation(List.of(), List.of(), null);
 
-    /** {@code run} is null if the call was denied before the module ran. */
+    /** One module's answer. {@code run} is null if the call was denied before the module ran. */
     private record Answer(
             Question question, Outcome outcome, @Nullable ModuleRun run) {}
 
@@ -51,10 +51,10 @@ final class Consultation {
     }
 
     /**
-     * Asks the modules in the order of their rules, until one denies.
+     * Runs the modules in the order of their rules, until one denies the call.
      *
-     * @param message null if the operation has none, or it was not kept
-     * @param newest the operation's key as it is now; null if the operation's own transaction checks that
+     * @param message the call's data; null if the operation has none, or if it was not collected
+     * @param newest the current state of the operation's key; null if the operation's own transaction checks that
      */
     static Consultation of(
             Modules modules,
@@ -112,7 +112,7 @@ final class Consultation {
                         outcome.kind().toString()));
     }
 
-    /** Why a module that must see the data would not; empty if it would. */
+    /** Returns why a module that must see the data cannot be shown it, or empty if it can. */
     private static Optional<String> whyUnseen(RuleModule module, GovernedOperation operation, Message message) {
         if (module.seesData() == 0) {
             return Optional.empty();
@@ -130,7 +130,10 @@ final class Consultation {
                 : Optional.empty();
     }
 
-    /** Why an answer denies, without any text that the module has chosen; empty if it does not. */
+    /**
+     * Returns why an answer denies the call, or empty if it does not. The reason contains no text that the module has
+     * chosen.
+     */
     private static Optional<String> denial(Answer answer) {
         if (answer.run == null) {
             return Optional.of(answer.outcome.text());
@@ -146,7 +149,10 @@ final class Consultation {
         };
     }
 
-    /** Whether these answers still hold in a transaction: the same modules are asked the same, about the same key. */
+    /**
+     * Whether these answers are still valid in a transaction: the decision has the same questions for the same modules,
+     * and the key has not changed.
+     */
     boolean holds(StoreReader tx, UUID token, Decision decision) {
         return !(decision instanceof Decision.AsksModules asks)
                 || (asks.questions().equals(questions)
@@ -155,7 +161,10 @@ final class Consultation {
                                 || tx.objectVersion(token, key.id()).orElse(key.version()) == key.version()));
     }
 
-    /** A decision with the modules' answers. It holds their reasons, which are for the caller only. */
+    /**
+     * Applies the modules' answers to a decision. The result quotes the modules' own reasons, which are for the caller
+     * only and must not be logged.
+     */
     Decision narrow(Decision decision) {
         if (!(decision instanceof Decision.AsksModules asks)) {
             return decision;
@@ -177,7 +186,7 @@ final class Consultation {
         return narrowed;
     }
 
-    /** What the log says of a denial by a module; empty if none has denied. */
+    /** Returns the reason that the audit log gives for a module's denial; empty if no module has denied the call. */
     Optional<String> denial() {
         return answers.stream()
                 .flatMap(answer ->
@@ -186,9 +195,10 @@ final class Consultation {
     }
 
     /**
-     * Puts the decisions on record. The last one goes into the record of the use if it is about that; each other gets its own.
+     * Builds the audit records of the modules' decisions. The last decision is added to the record {@code use} if it is
+     * about the same operation, and that is not a destruction. Every other decision gets a record of its own.
      *
-     * @return the records that come before {@code use}
+     * @return the records to append before {@code use}
      */
     List<AuditEvent.Builder> record(GovernedAction action, AuditEvent.Builder use) {
         List<ModuleRun> runs = answers.stream()

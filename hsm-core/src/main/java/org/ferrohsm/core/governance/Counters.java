@@ -26,8 +26,8 @@ import org.ferrohsm.store.entry.EntryKind;
 import org.ferrohsm.store.entry.StoreEntry;
 
 /**
- * The counters of keys' uses under rules that limit them. A count belongs to a key's value, whichever object has it. It outlasts
- * the last such object, so a key that is imported again keeps its count.
+ * Counts the uses of keys under rules that limit them. A count belongs to a key's value, so all copies of the key share
+ * it. It outlasts the last copy, so a key that is imported again keeps its count.
  */
 final class Counters {
     private static final String PURPOSE = "ferrohsm-governance-counter-v1";
@@ -40,10 +40,13 @@ final class Counters {
         this.all = all;
     }
 
-    /** What a limit leaves of a key. */
+    /** One limit on one key, with the current count and the name under which that is stored. */
     private record Limited(UseLimit limit, HsmObject key, byte[] name, Count count) {}
 
-    /** Uses in the span that began at {@code since}; of a limit that holds for ever, since the first use. */
+    /**
+     * The number of uses in the period that began at {@code since}. For a total limit, the period begins with the first
+     * use and never ends.
+     */
     private record Count(GovernanceTime.Mark since, long uses) {
         static Count decode(byte[] bytes) {
             RecordFields fields = RecordFields.parse(bytes);
@@ -66,7 +69,7 @@ final class Counters {
         }
     }
 
-    /** How often the keys of an operation have been used under these limits. */
+    /** Reads the current counts of an operation's keys under these limits. */
     static Counters of(StoreReader tx, GovernanceState state, List<UseLimit> limits, GovernedAction action) {
         return new Counters(
                 limits.stream()
@@ -81,7 +84,7 @@ final class Counters {
                 action.times());
     }
 
-    /** Which limit has been reached, empty if none has. */
+    /** Describes the first limit that the operation would exceed; empty if there is none. */
     Optional<String> reached() {
         return all.stream()
                 .filter(each -> each.count.uses + times > each.limit.uses())
@@ -92,7 +95,7 @@ final class Counters {
                         + (times == 1 ? "" : ", and fewer are left than the " + times + " that this needs"));
     }
 
-    /** Counts the operation's uses. */
+    /** Adds the operation's uses to the stored counts. */
     void count(StoreWriter tx, GovernanceState state) {
         SortedMap<byte[], byte[]> counts = HashTree.values();
         for (Limited each : all) {
@@ -102,7 +105,10 @@ final class Counters {
         state.count(tx, counts);
     }
 
-    /** Gives each count the later period and the higher number of two histories. */
+    /**
+     * Merges the counts of another history of the store into this one. Each count gets the later start of its period
+     * and the higher number of uses.
+     */
     static void merge(StoreWriter tx, GovernanceState state, SortedMap<byte[], byte[]> other) {
         Comparator<Count> order = Comparator.<Count>comparingLong(count -> count.since.millis());
         SortedMap<byte[], byte[]> changed = HashTree.values();
@@ -123,7 +129,10 @@ final class Counters {
         state.count(tx, changed);
     }
 
-    /** A period that began in the future begins now, with the uses that it has. So none ends earlier than it truly does. */
+    /**
+     * Adds the counts to a plan for setting the token's time back. A period that would then begin in the future begins
+     * now instead, and keeps its uses. So no period ends earlier than it should.
+     */
     static void correct(TimeCorrection plan) {
         UnaryOperator<byte[]> redated = bytes -> {
             Count count = Count.decode(bytes);
@@ -162,7 +171,7 @@ final class Counters {
                 .orElseGet(() -> new Count(state.moment(), 0));
     }
 
-    /** The row in which a book of the first format counted the uses of one object. */
+    /** Returns the row in which format 1 of the governance book counted the uses of one object. */
     private static StoreEntry<byte[]> oldCount(GovernanceState state, UseLimit limit, HsmObject key) {
         return state.entry(
                 EntryKind.OLD_COUNT,

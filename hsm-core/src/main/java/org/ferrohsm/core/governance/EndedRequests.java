@@ -18,18 +18,21 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.entry.EntryKind;
 
 /**
- * The requests that are over and were opened in archived records. Nothing is decided on them, but they have the approvers' signatures,
- * which the log has not.
+ * Lists and deletes the ended requests that were opened in a part of the audit log which has moved to a log archive. No
+ * decision depends on them any more, but they contain the approvers' signatures, which the log does not.
  */
 public record EndedRequests(Governance governance) {
-    /** A program that waits for a request asks how it has ended. */
+    /**
+     * A request is listed only if it was opened at least this long before the oldest record that is still in the store.
+     * A program that is waiting for a newer one may still ask how it ended.
+     */
     private static final Duration STAY = Duration.ofHours(1);
 
     private static final int PAGE_BYTES = 1 << 20;
     private static final Comparator<RequestId> ORDER =
             Comparator.comparing(RequestId::token).thenComparing(RequestId::request);
 
-    /** The next ones; empty at the end. */
+    /** Returns the next page of these requests, beginning behind {@code after}. The list is empty at the end. */
     public List<EndedRequest> page(Optional<RequestId> after) {
         return governance.store().read(tx -> {
             long before = archivedUntil(tx);
@@ -53,7 +56,7 @@ public record EndedRequests(Governance governance) {
         });
     }
 
-    /** Deletes those of them that {@link #page} would give. */
+    /** Deletes these requests, but only those that {@link #page} would return. */
     public void remove(List<RequestId> ids) {
         governance.store().write(tx -> {
             long before = archivedUntil(tx);

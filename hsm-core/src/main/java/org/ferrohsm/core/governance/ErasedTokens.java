@@ -12,14 +12,19 @@ import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.store.api.StoreReader;
 
 /**
- * The tokens that were initialised again and are empty. Their policy still governs what is done in them, but no longer the store:
- * otherwise a token whose approvers are gone would prevent every change of seals for ever.
+ * Recognises erased tokens: those that were initialised again and are still empty. The policy of such a token still
+ * governs what is done in it, but no longer has a say in operations on the whole store. Otherwise a token whose
+ * approvers are gone would block every change of seals for ever.
  *
- * <p>A token may have been initialised twice before it got its policy, so being empty must not lift a policy that guards against
- * erasing. One of format 2 notes the initialisation that it came in, and so shows that its approvers have agreed to a later one.
+ * <p>A token may have been initialised twice before it got its policy, so being empty is not enough to lift a policy
+ * that guards against erasing. From format 2 on, a policy is stored with the number of the token's initialisation at
+ * that time. A higher number then shows that the token was erased under that policy.
  */
 public record ErasedTokens(Slots slots, StateRoot stateRoot) {
-    /** The hint of a policy's row. */
+    /**
+     * Returns the hint with which the governance book lists a policy: the number of the token's current initialisation,
+     * or no bytes for format 1.
+     */
     static byte[] hint(PolicyDocument policy, Initialisation present) {
         return policy.administersEverything()
                 ? ByteBuffer.allocate(Long.BYTES).putLong(present.number()).array()
@@ -36,7 +41,7 @@ public record ErasedTokens(Slots slots, StateRoot stateRoot) {
         return isErased
                 && tx.countObjects(state.token()) == 0
                 && new Registry.Rows(tx, state, initialisation).all("").isEmpty()
-                // Fails if somebody has only hidden the objects, by deleting their rows.
+                // This fails if somebody has only hidden the objects by deleting their rows from the database.
                 && stateRoot.verify(tx, state.token()) == 0;
     }
 }

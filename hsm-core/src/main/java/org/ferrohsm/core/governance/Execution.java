@@ -30,8 +30,8 @@ import org.ferrohsm.store.api.StoreWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transaction that carries out a decision: it performs the operation and spends its approval, or opens a request, or records
- * the refusal.
+ * Carries out a policy's decision within one transaction. It either performs the operation and spends its approval, or
+ * opens a request, or records the refusal.
  */
 final class Execution {
     private final Transactions store;
@@ -45,37 +45,49 @@ final class Execution {
     private final GovernedAction action;
     private final List<AuditEvent.Builder> events;
 
-    /** What is done about an approval that the decision asks for. */
+    /** Says how to treat the approval, if the decision needs one. */
     sealed interface Mode {
-        /** Null unless it is a signature that can be kept for its caller. */
+        /** Returns the call whose signature can be kept for its caller; null for any other operation. */
         default KeptSignatures.@Nullable Call signing() {
             return null;
         }
 
-        /** Whether it is a saved call. That opens no request, because what approvers must read of its input was not saved. */
+        /**
+         * Whether the call was saved earlier and is now being resumed. Such a call opens no new request, because the
+         * description of its input for approvers was not saved.
+         */
         default boolean isResumed() {
             return false;
         }
     }
 
-    /** It is spent on the operation. */
+    /** Performs the operation, and spends the approval. */
     record Spend(KeptSignatures.@Nullable Call signing, boolean isResumed) implements Mode {
         Spend() {
             this(null, false);
         }
     }
 
-    /** It is spent on the operation, which also changes the book. */
+    /** Performs the operation and spends the approval, and also applies {@code change} to the governance book. */
     record SpendOnBook(BiFunction<StoreWriter, GovernanceState, List<AuditEvent.Builder>> change) implements Mode {}
 
-    /** It is only handed to {@code approved}. Nothing is done or counted, but a request is opened if there is none. */
+    /**
+     * Only checks the approval and passes it to {@code approved}. Nothing is performed, spent or counted, but a request
+     * is opened if there is none.
+     */
     record Preview(Consumer<RequestRecord> approved, KeptSignatures.@Nullable Call signing, boolean isResumed)
             implements Mode {}
 
-    /** Another token's approval stands for it. */
+    /**
+     * Performs the operation as a co-signer, which accepts the votes on the front's request instead of a request of its
+     * own.
+     */
     record Cosign(ForeignApproval approval) implements Mode {}
 
-    /** {@code events} has the records of earlier changes to the book. */
+    /**
+     * Prepares one execution. {@code events} has the audit records of this transaction's earlier changes to the
+     * governance book.
+     */
     Execution(
             Governance governance,
             StoreWriter tx,
@@ -95,14 +107,17 @@ final class Execution {
         this.events = events;
     }
 
-    /** What to throw once the transaction is committed, empty if the operation is done. */
+    /**
+     * Carries out the decision. Returns the exception to throw after the transaction has committed, or empty if the
+     * operation was allowed.
+     */
     Optional<HsmException> run(Decision ofRules, Consultation answers, byte[] data, Mode mode, Governance.Work work) {
         Decision decision = answers.narrow(ofRules);
         if (decision instanceof Decision.Deny deny) {
             return refuse(answers, Reason.POLICY_DENIED, answers.denial().orElse(deny.reason()), deny.reason());
         }
 
-        // No signature is made, so limits neither count nor refuse it.
+        // Fetching a kept signature makes no new one, so limits neither count nor refuse it.
         KeptSignatures.Call signing = mode.signing();
         if (signing != null && fetchAgain(signing, decision, answers, data)) {
             return Optional.empty();
@@ -151,7 +166,7 @@ final class Execution {
                 return Optional.empty();
             }
             digest = open.request().digest();
-            // An activation counts signatures, and the log has a use after each.
+            // An activation loses one use for each signature of a batch. In the log, each use follows its signature.
             for (int spent = 1; activation != null && spent < action.times(); spent++) {
                 earlierUses.add(new ArrayList<>());
                 requestStore.use(tx, state, activePolicy, action, open, earlierUses.get(spent - 1));
@@ -195,7 +210,10 @@ final class Execution {
                 : subject;
     }
 
-    /** Whether the same call has left its result. If so, {@code signing} has that, and the log has the fetch. */
+    /**
+     * Looks for a kept signature from an identical earlier call, and returns whether there is one. If so, it leaves the
+     * signature in {@code signing} and records the fetch in the audit log.
+     */
     private boolean fetchAgain(KeptSignatures.Call signing, Decision decision, Consultation answers, byte[] data) {
         signing.found = null;
         Optional<UUID> request = decision instanceof Decision.NeedsApproval needs
@@ -212,7 +230,10 @@ final class Execution {
         return request.isPresent();
     }
 
-    /** Why no request can be opened. One that a node cannot read would keep that node from opening any other. */
+    /**
+     * Returns why no request can be opened, or empty if one can. Either the approvers cannot meet the quorum, or a node
+     * is too old to read the request, which would keep that node from opening any other request.
+     */
     private Optional<String> obstacle(Decision.NeedsApproval needs, Subject subject) {
         if (!activePolicy.people().canApprove(needs.terms(), subject.requester())) {
             return Optional.of(unreachable(needs, subject));
@@ -243,7 +264,10 @@ final class Execution {
         return opened;
     }
 
-    /** The open request for this, if it is still good; one that is not has ended. */
+    /**
+     * Returns the open request for this subject, or null if there is no valid one. A request that is overdue or no
+     * longer valid is closed.
+     */
     private @Nullable RequestRecord open(Subject subject, ApprovalTerms terms) {
         RequestRecord record = requestStore.open(tx, state, subject).orElse(null);
         if (record == null) {
@@ -257,7 +281,8 @@ final class Execution {
             requestStore.end(tx, state, record, RequestState.Event.SUPERSESSION, ClosingReason.APPROVALS_VOID, events);
             return null;
         }
-        // Release 1.1.0 added the administration's seats to those of the rules.
+        // Close a request of release 1.1.0 that can never be met: that release added the administration's seats to
+        // those of the rules.
         Quorum quorum = record.request().quorum();
         if (record.state() == RequestState.PENDING
                 && !quorum.equals(terms.quorum())
@@ -288,7 +313,10 @@ final class Execution {
                                 : ", or wait for that with --wait in a command and approval.wait in a program")));
     }
 
-    /** Saves the book first, since {@link #open} may have ended a request. */
+    /**
+     * Saves the governance book and then refuses the call. The save is needed because {@link #open} may have closed a
+     * request.
+     */
     private Optional<HsmException> saveAndRefuse(Consultation answers, Reason kind, String why) {
         if (!events.isEmpty()) {
             ledger.save(tx, state, events);

@@ -23,30 +23,39 @@ import org.ferrohsm.crypto.mechanism.Hash;
 import org.ferrohsm.crypto.mechanism.family.ExternalMu;
 
 /**
- * The check that a file is the one that a request is about (docs/spec/signed-files.md). For a signature, that must be one of the
- * whole file, and of nothing else. The pages have the same in {@code match.js}.
+ * The result of comparing a file with the data of a request (docs/spec/signed-files.md). A request to sign matches only
+ * if the signature would cover the whole file, and could not be a signature of anything else. The web pages have the
+ * same logic in {@code match.js}.
  *
- * @param form in which way it is, in words; empty if it is not
- * @param why what an approver should know; empty for an ordinary file, whether it matches or not
+ * @param form how the file matches, such as "byte by byte"; empty if it does not match
+ * @param why what an approver should know about the result; empty for an ordinary file, whether it matches or not
  */
 public record FileMatch(Optional<String> form, String why) {
-    /** The {@code why} of a cipher's input. Another IV gives another plaintext, so nobody is told that the request matches. */
+    /**
+     * The value of {@code why} if the file is the input of a cipher with parameters. Another IV gives another
+     * plaintext, so approvers are not told that the whole request matches.
+     */
     public static final String ONLY_INPUT = "the IV or other parameters are NOT compared, and change the result";
 
     private static final String X509 = "an unsigned certificate or revocation list";
     private static final int PART = 1 << 16;
 
-    /** SHA-1 is not among them, since two files may have one. */
+    /**
+     * The hashes with which a file is compared. SHA-1 is left out, because two files can have the same SHA-1 digest.
+     */
     private static final List<Hash> HASHES =
             Hash.all().stream().filter(hash -> hash != Hash.SHA1).toList();
 
-    /** For a mechanism whose parameters name the hash. The token marks a request that has another. */
+    /**
+     * The hashes to try if the mechanism's parameters name the hash. The token marks a request with any other hash as
+     * unusual.
+     */
     private static final List<Hash> USUAL_HASHES = List.of(Hash.SHA256, Hash.SHA384, Hash.SHA512);
 
-    /** A hash of the file that, after {@code prefix}, may be the request's data. */
+    /** A digest of the file that may be the request's data, once {@code prefix} is put before it. */
     private record Candidate(String name, byte[] prefix, MessageDigest hash) {}
 
-    /** {@code name} is the last part of the file's path. */
+    /** Compares a file with a request. {@code name} is the last part of the file's path. */
     public static FileMatch of(Request request, String name, InputStream file, Engines engines) throws IOException {
         Subject subject = request.subject();
         byte[] data = subject.data();

@@ -7,11 +7,14 @@ import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.store.api.StoreReader;
 
-/** The notice to approvers that a token has no policy yet, so that its SO has set it up alone. */
+/**
+ * Tells the approvers of a token's first policy which profile the token has, because the SO has set the token up
+ * without any approval.
+ */
 final class FirstPolicy {
     private FirstPolicy() {}
 
-    /** A request's description, with the token's profile if the request is for its first policy. */
+    /** Returns a request's description, and appends the token's profile if the token has no policy yet. */
     static String describe(String change, Slots slots, StoreReader tx, GovernanceState state) {
         if (Governance.policy(tx, state).isPresent()) {
             return change;

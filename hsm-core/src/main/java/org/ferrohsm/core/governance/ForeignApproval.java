@@ -28,18 +28,24 @@ import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.crypto.object.HsmObject;
 
 /**
- * A request of the front, with its votes, as a co-signer judges it by its own rules and approvers. It is not spent here: a member must sign
- * again if its partner fails (ADR 46).
+ * The request and votes that a front sends to a co-signer of a shared key. The co-signer checks them against its own
+ * rules and approvers. It does not spend the approval, because it must sign again if another co-signer fails (ADR 46).
  *
- * @param token the front's token
+ * @param token the id of the front's token
  * @param object the key's id on the front
- * @param request empty if the front has asked nobody
+ * @param request the encoded request; empty if the front has asked for no approval
  */
 public record ForeignApproval(UUID token, UUID object, byte[] request, List<byte[]> votes) {
-    /** A vote's time is that of its approver's clock, which is never quite this machine's. */
+    /**
+     * How far in the future a vote's time may be. That time comes from the approver's clock, which never quite agrees
+     * with this machine's.
+     */
     private static final long CLOCK_TOLERANCE_MILLIS = 60_000;
 
-    /** Refuses and records what {@link #use} would, apart from limits and modules. */
+    /**
+     * Checks the policy and the votes without using the share. It throws and records the refusals that {@link #use}
+     * would, except those from limits and modules.
+     */
     public void check(Governance governance, ActivePolicy activePolicy, GovernedAction action, byte[] data, long now) {
         Decision decided = governance.decide(activePolicy, action);
         Decision decision = decided instanceof Decision.AsksModules asks ? asks.otherwise() : decided;
@@ -68,7 +74,7 @@ public record ForeignApproval(UUID token, UUID object, byte[] request, List<byte
         }
     }
 
-    /** Counts and records one use of a share, if the policy allows it. */
+    /** Counts and records one use of a share, or throws if the policy does not allow it. */
     public void use(Governance governance, GovernedAction action, byte[] input, UnaryOperator<HsmObject> newest) {
         governance.perform(
                 action,
@@ -79,7 +85,10 @@ public record ForeignApproval(UUID token, UUID object, byte[] request, List<byte
                 tx -> List.of(action.event(action.action())));
     }
 
-    /** The names of the approvers whose votes meet these terms; FUNCTION_REJECTED with the reason if they do not. */
+    /**
+     * Checks the votes against these terms, and returns the names of the approvers whose votes count. Throws
+     * FUNCTION_REJECTED with the reason if the terms are not met.
+     */
     List<String> approvers(
             VoteCounter voteCounter, ApprovalTerms terms, People people, GovernedAction action, byte[] data, long now) {
         if (request.length == 0) {
@@ -126,7 +135,8 @@ public record ForeignApproval(UUID token, UUID object, byte[] request, List<byte
             GovernedAction action,
             long now) {
         long oldest = now - terms.decideWithin().plus(terms.useWithin()).toMillis();
-        // The front's policy may bar nobody, and then its requester lacks these accounts.
+        // Exclude whoever started the CI run. If the front's policy does not, the request's requester lacks that
+        // person's accounts.
         RequesterId starter = RequestWording.origin(decoded)
                 .filter(job -> terms.barsStarter())
                 .map(RequesterId::ofStarter)

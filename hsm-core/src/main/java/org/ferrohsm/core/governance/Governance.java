@@ -41,13 +41,13 @@ import org.ferrohsm.store.entry.StoreEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entry point that applies a token's policy to an operation. An approval is spent and the operation is recorded in one
- * transaction, and no result leaves before that commits.
+ * The entry point that applies a token's policy to an operation. One transaction spends the approval and records the
+ * operation, and no result is returned before it commits.
  */
 public final class Governance {
     private static final EntryCodec<People> PEOPLE = EntryCodec.cbor(People::encode, People::decode);
 
-    /** How often modules are asked about one operation, if its key or the policy keeps changing. */
+    /** How many times the modules are run for one operation if its key or the policy keeps changing. */
     private static final int ATTEMPTS = 4;
 
     private final Transactions store;
@@ -60,7 +60,7 @@ public final class Governance {
     private final Clock clock;
     private final Map<UUID, Seen> seen = new ConcurrentHashMap<>();
 
-    /** What a book gave when it was last read. */
+    /** A cached policy, with the value of the token's governance state from which it was read. */
     private record Seen(byte[] state, @Nullable ActivePolicy activePolicy) {}
 
     public Governance(
@@ -83,9 +83,10 @@ public final class Governance {
     }
 
     /**
-     * What governs a token now, null if nothing does. Asked for at every use of a key.
+     * Returns the policy in force in a token, or null if there is none. The result is cached, because every use of a
+     * key asks for it.
      *
-     * @throws HsmException DEVICE_ERROR if it is not as it was written
+     * @throws HsmException DEVICE_ERROR if the stored governance data has been altered or damaged
      */
     public @Nullable ActivePolicy activePolicy(UUID token) {
         byte[] state = slots.governance(token);
@@ -104,12 +105,12 @@ public final class Governance {
         return known.activePolicy;
     }
 
-    /** What governs a token in the caller's transaction. */
+    /** Returns the policy in force in a token, as the caller's transaction sees it. */
     public Optional<ActivePolicy> activePolicy(StoreReader tx, UUID token) {
         return ledger.read(tx, token).flatMap(state -> policy(tx, state));
     }
 
-    /** What is said of an operation now, without doing or recording anything. */
+    /** Returns the policy's current decision on an operation. It runs no module, and performs and records nothing. */
     public Decision decide(ActivePolicy activePolicy, GovernedAction action) {
         RequesterId requester = action.requester().id();
         Decision decision = activePolicy
@@ -141,39 +142,43 @@ public final class Governance {
         return action.recovery() ? activePolicy.policy().forRecovery(decision) : decision;
     }
 
-    /** Does something and gives the records of it. */
+    /** An operation that runs in a write transaction and returns its audit records. */
     @FunctionalInterface
     public interface Work {
         List<AuditEvent.Builder> run(StoreWriter tx);
     }
 
-    /** Does something that no policy governs, in one transaction with its records. */
+    /** Performs an operation that no policy governs, in one transaction with its audit records. */
     public void performUngoverned(Work work) {
         store.write(tx -> audit.append(
                 tx, work.run(tx).stream().map(AuditEvent.Builder::build).toList()));
     }
 
     /**
-     * Does something if the policy allows it and, where it asks for that, it has been approved: approval and operation in one
-     * transaction, or neither. Not to be called inside a transaction.
+     * Performs an operation if the policy allows it and any necessary approval has been given. One transaction spends
+     * the approval and performs the operation. Do not call this inside a transaction.
      *
-     * @param data digest of what it is done to
-     * @throws HsmException FUNCTION_REJECTED if it is not allowed, or not approved: then a request waits for that
+     * @param data the digest of the operation's input
+     * @throws HsmException FUNCTION_REJECTED if the operation is denied, or if it is not yet approved, in which case a
+     *     request is open for it
      */
     public void perform(GovernedAction action, byte[] data, Work work) {
         perform(action, data, null, null, new Execution.Spend(), work);
     }
 
-    /** Refuses, or opens a request, as {@link #perform(GovernedAction, byte[], Work)} would, but does and spends nothing. */
+    /**
+     * Refuses an operation or opens a request for it, as {@link #perform(GovernedAction, byte[], Work)} would, but
+     * performs nothing and spends no approval.
+     */
     public void require(GovernedAction action, byte[] data) {
         perform(action, data, null, null, new Execution.Preview(approved -> {}, null, false), tx -> List.of());
     }
 
     /**
-     * Like {@link #perform(GovernedAction, byte[], Work)}, for the use of a key.
+     * Performs the use of a key, as {@link #perform(GovernedAction, byte[], Work)} does for other operations.
      *
-     * @param message what modules get, null if it has not been kept for any
-     * @param newest gives a key as it is now
+     * @param message the data for the policy's modules; null if it was not collected
+     * @param newest returns the current state of a key
      */
     void perform(
             GovernedAction action,
@@ -230,7 +235,10 @@ public final class Governance {
         }
     }
 
-    /** Like {@link #decide}, with the answers of the modules unless they need a message that is not given. */
+    /**
+     * Returns the decision as {@link #decide} does, but also runs the modules. They are skipped if they need a message
+     * and none is given.
+     */
     public Decision explain(ActivePolicy activePolicy, GovernedAction action, @Nullable Message message) {
         Decision decision = decide(activePolicy, action);
         Decision answered = decision instanceof Decision.AsksModules asks
@@ -256,7 +264,10 @@ public final class Governance {
         return modules;
     }
 
-    /** Where a request stands: one whose time is over has expired, whether or not that is on record yet. */
+    /**
+     * Returns the state of a request. An overdue request counts as expired even if that is not yet recorded, and an
+     * unknown one counts as superseded.
+     */
     public RequestState standing(UUID token, UUID request) {
         return store.read(tx -> ledger.read(tx, token)
                 .flatMap(state -> requestStore
@@ -266,9 +277,11 @@ public final class Governance {
     }
 
     /**
-     * Keeps a use beside the request that it waits for, until that is over.
+     * Saves a call that is waiting for a request, so that another process can resume it. It stays until the request
+     * ends.
      *
-     * @throws HsmException FUNCTION_REJECTED if it is over already; STATE_UNSAVEABLE if another use is kept there
+     * @throws HsmException FUNCTION_REJECTED if the request has already ended; STATE_UNSAVEABLE if a call that this one
+     *     cannot replace is already saved for it
      */
     public void keep(UUID token, UUID request, SavedUse use) {
         store.write(tx -> {
@@ -290,16 +303,16 @@ public final class Governance {
     }
 
     /**
-     * A use that waits for a request.
+     * A saved call, with the request that it is waiting for.
      *
      * @param request the request's id
-     * @param use the use
+     * @param use the saved call
      */
     public record Kept(UUID request, SavedUse use) {}
 
     /**
-     * The use that was kept beside the open request of whose id these are the first 64 bits, or the first 32, which are all that a program
-     * on Windows can hold. Empty if there is none.
+     * Finds the saved call of an open request; empty if there is none. {@code id} is the first 64 bits of the request's
+     * id, or the first 32, which are all that a program on Windows can hold.
      */
     public Optional<Kept> kept(UUID token, long id) {
         return store.read(tx -> ledger.read(tx, token)
@@ -321,12 +334,15 @@ public final class Governance {
         return Reason.NO_POLICY.because("the key has policy tags and no policy is in force");
     }
 
-    /** Moves with every change of the store, also by other processes. */
+    /** Returns a number that changes with every change of the store, including those by other processes. */
     public long revision() {
         return store.revision();
     }
 
-    /** For administration, in the transaction: what to throw once it is committed, empty if the operation is done. */
+    /**
+     * Performs an administrative operation inside the caller's transaction. Returns the exception to throw after the
+     * commit, or empty if the operation was performed.
+     */
     Optional<HsmException> perform(
             StoreWriter tx,
             GovernanceState state,
@@ -337,7 +353,11 @@ public final class Governance {
         return perform(tx, state, activePolicy, action, data, work, new ArrayList<>());
     }
 
-    /** Like {@link #perform(GovernedAction, byte[], Work)}, after other changes to the book, whose records are in {@code events}. The operation must be one that needs approval. */
+    /**
+     * Performs an administrative operation inside the caller's transaction, after other changes to the governance book
+     * whose audit records are in {@code events}. The operation must be one that needs approval, or the book would not
+     * be saved.
+     */
     Optional<HsmException> perform(
             StoreWriter tx,
             GovernanceState state,
@@ -350,7 +370,10 @@ public final class Governance {
                 .run(decide(activePolicy, action), Consultation.NONE, data, new Execution.Spend(), work);
     }
 
-    /** Whether an operation could be done now without asking anybody. */
+    /**
+     * Whether an operation needs no further votes: either the policy asks for no approval, or a valid approval is
+     * ready. It is also true for an operation that the policy denies.
+     */
     boolean isFree(
             StoreReader tx, GovernanceState state, ActivePolicy activePolicy, GovernedAction action, byte[] data) {
         return !(decide(activePolicy, action) instanceof Decision.NeedsApproval)
@@ -362,19 +385,24 @@ public final class Governance {
                         .isPresent();
     }
 
-    /** Records that an operation failed; no approval is spent on it. */
+    /** Records a failed operation in the audit log. This spends no approval. */
     void failed(GovernedAction action, Fault fault) {
         audit.refusals().record(action.event(action.action()).failed(fault).build());
     }
 
-    /** The policy in a book with its approvers, empty if none has been put in force yet. */
+    /**
+     * Reads the policy and the approvers from a governance book. Returns empty if no policy has been put in force yet.
+     */
     static Optional<ActivePolicy> policy(StoreReader tx, GovernanceState state) {
         return state.row(tx, state.policy())
                 .map(text ->
                         new ActivePolicy(StoredPolicies.read(text), text, Digests.ofPolicy(text), people(tx, state)));
     }
 
-    /** Stores the approvers. What the removed keys have left behind goes with them, so that enrolling one again revives nothing. */
+    /**
+     * Stores the approvers. It also deletes the invitations and sign-ins of removed keys and persons, so that enrolling
+     * one of them again does not revive those.
+     */
     static void putPeople(StoreWriter tx, GovernanceState state, People people) {
         PersonRows.removeLeaving(tx, state, people(tx, state), people);
         state.put(tx, state.entry(EntryKind.PEOPLE).as(PEOPLE), people, new byte[0]);

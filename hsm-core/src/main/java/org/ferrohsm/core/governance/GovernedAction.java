@@ -38,20 +38,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * One operation that a policy decides on.
  *
- * @param token the token
+ * @param token the token's id
  * @param requester who asks
- * @param action as what it is recorded
- * @param operation what happens
- * @param key to which key, null where it is about the token
- * @param other the key that is wrapped by {@code key}, null if there is none
- * @param mechanism CKM_*, null where there is none
- * @param parameters digest of the mechanism's parameters, null where there are none
- * @param description what it is, where the other fields do not tell approvers
- * @param given what its answer gives beside what it is called
- * @param recovery whether the key's state allows it only with the approval of the policy's administration
- * @param more the other keys that it is done to, whose rules apply as well
- * @param remarks what approvers read after the description. An approval is not bound to them
- * @param batch null unless it is signatures that are approved together
+ * @param action the type of the operation's audit record
+ * @param operation the operation, as the policy names it
+ * @param key the key that it uses or changes; null if it is an operation on the token itself
+ * @param other the key that {@code key} wraps; null if there is none
+ * @param mechanism the CKM_* value; null if there is none
+ * @param parameters the digest of the mechanism's parameters; null if there are none
+ * @param description the operation in words for approvers; null if the other fields say it all
+ * @param given the other operations that this one effectively performs
+ * @param recovery whether the key is in a state in which its use needs the approval of the administration quorum
+ * @param more further keys that the operation applies to, whose rules must be satisfied too
+ * @param remarks text that approvers read after the description. An approval is not bound to it
+ * @param batch the signatures that are approved together; null for any other operation
  */
 public record GovernedAction(
         UUID token,
@@ -70,7 +70,7 @@ public record GovernedAction(
         @Nullable Batch batch) {
     private static final int LONGEST_DESCRIPTION = 24_000;
 
-    /** An operation on the token itself, such as a change of its policy. */
+    /** Creates an operation on the token itself, such as a change of its policy. */
     public static GovernedAction onToken(
             UUID token,
             Requester requester,
@@ -80,13 +80,13 @@ public record GovernedAction(
         return onKey(token, requester, action, operation, null, description);
     }
 
-    /** An operation on a key that needs no mechanism, and that approvers understand without a description. */
+    /** Creates an operation on a key that has no mechanism and needs no description. */
     public static GovernedAction onKey(
             UUID token, Requester requester, AuditAction action, GovernedOperation operation, HsmObject key) {
         return onKey(token, requester, action, operation, key, null);
     }
 
-    /** An operation that needs no mechanism, on a key or, if that is null, on the token. */
+    /** Creates an operation without a mechanism, on a key or, if {@code key} is null, on the token. */
     public static GovernedAction onKey(
             UUID token,
             Requester requester,
@@ -111,7 +111,10 @@ public record GovernedAction(
                 null);
     }
 
-    /** A copy that uses a mechanism. {@code digest} is that of its parameters, and {@code implied} is what else its answer gives. */
+    /**
+     * Returns a copy that uses the mechanism {@code type}. {@code digest} is the digest of its parameters, and
+     * {@code implied} has the other operations that it effectively performs.
+     */
     public GovernedAction using(@Nullable Long type, byte @Nullable [] digest, ImpliedOperations implied) {
         return new GovernedAction(
                 token,
@@ -130,7 +133,7 @@ public record GovernedAction(
                 batch);
     }
 
-    /** A copy with one more remark for approvers. */
+    /** Returns a copy with one more remark for approvers. */
     public GovernedAction noting(String remark) {
         return new GovernedAction(
                 token,
@@ -149,7 +152,7 @@ public record GovernedAction(
                 batch);
     }
 
-    /** A copy that is done to other keys too. */
+    /** Returns a copy that applies to these keys too. */
     public GovernedAction alsoTo(List<HsmObject> keys) {
         return copy(parameters, description, given, recovery, keys, batch);
     }
@@ -158,7 +161,7 @@ public record GovernedAction(
         return copy(all.parameters(), description, given, recovery, more, all);
     }
 
-    /** The same operation on the same key, with other details. */
+    /** Returns a copy for the same operation and key, with these fields replaced. */
     private GovernedAction copy(
             byte @Nullable [] parameters,
             @Nullable String description,
@@ -183,17 +186,17 @@ public record GovernedAction(
                 batch);
     }
 
-    /** How many uses of the key it is. */
+    /** Returns how many uses of the key the operation counts as: one, or one for each signature of a batch. */
     int times() {
         return batch == null ? 1 : batch.details().size();
     }
 
-    /** A copy of this use, with what is done with its result. */
+    /** Returns a copy whose description also says what is done with the result. */
     GovernedAction toMake(String effects) {
         return describedAs(inWords() + ", and " + effects);
     }
 
-    /** A copy of this use in other words. */
+    /** Returns a copy with another description. */
     GovernedAction describedAs(String text) {
         return copy(parameters, text, given, recovery, List.of(), null);
     }
@@ -208,14 +211,20 @@ public record GovernedAction(
                 + KeyWording.version(Objects.requireNonNull(key));
     }
 
-    /** A copy without the data. */
+    /**
+     * Returns the action for a call with empty input, which can imply further operations. For example, GCM encryption
+     * of no data computes a MAC.
+     */
     public GovernedAction withoutData() {
         return given.ofNothing().isEmpty()
                 ? this
                 : copy(parameters, description, given.withoutData(), recovery, List.of(), null);
     }
 
-    /** A copy with a key that is out of use. Its parameters include the state, so that no earlier approval fits. */
+    /**
+     * Returns a copy for a key that is out of use, which needs the administration quorum too. The digest of its
+     * parameters includes the key's state, so that no earlier approval fits it.
+     */
     public GovernedAction asRecovery(KeyState state) {
         byte[] bound = CallBytes.digest(Binding.of("ferrohsm recovery " + state)
                 .with(parameters == null ? new byte[0] : parameters)
@@ -224,7 +233,7 @@ public record GovernedAction(
         return copy(bound, inWords() + ", although the key is " + state, given, true, List.of(), null);
     }
 
-    /** What rules look at in a key. */
+    /** Returns the properties of a key that rules can match. */
     public static KeyFacts facts(HsmObject key) {
         return facts(key.attributes());
     }
@@ -234,8 +243,9 @@ public record GovernedAction(
     }
 
     /**
-     * Whether it is a signature and nothing more, so that a rule can keep its result. A session key is left out, because its revision does
-     * not follow the suspension of its stored copy.
+     * Whether a rule can keep this operation's result for its caller: it must be a signature by a stored private key,
+     * and imply no other operation. A session key is excluded, because its revision does not change when its stored
+     * copy is suspended.
      */
     boolean canBeKept() {
         return operation == GovernedOperation.SIGN
@@ -249,7 +259,10 @@ public record GovernedAction(
         return action == AuditAction.KEY_SHARE && operation == GovernedOperation.EXPORT;
     }
 
-    /** Whether it is a destruction that needs the administration too, such as one that gives a protected name to another key. */
+    /**
+     * Whether this is a destruction that needs the administration quorum too, such as one that gives a protected name
+     * to another key.
+     */
     boolean isReplacement() {
         return action == AuditAction.OBJECT_CHANGE && operation == GovernedOperation.DESTROY;
     }
@@ -273,7 +286,10 @@ public record GovernedAction(
         return asks;
     }
 
-    /** What exactly is asked for, null {@code data} for a key that is to be opened for a time. */
+    /**
+     * Returns the exact subject of a request for this operation. {@code data} is the digest of the input, or null for
+     * an activation.
+     */
     Subject subject(byte @Nullable [] data) {
         return new Subject(
                 token,
@@ -286,15 +302,19 @@ public record GovernedAction(
                 requester.id());
     }
 
-    /** An activation is for any data, but must not let out any key: that of another rule, for example. */
+    /**
+     * Returns the digest that identifies the key to be wrapped, or null if there is none. An activation is bound to it:
+     * the activation allows any data, but must not allow the export of any key, such as one under another rule.
+     */
     private byte @Nullable [] leaving() {
         return other == null ? null : CallBytes.digest(CallBytes.key(other));
     }
 
     /**
-     * A request's description. An activation does not get the words of its first call: it also serves other data, and the client's other jobs.
+     * Builds the description of a request for this operation; null if it needs none. An activation does not describe
+     * the call that opened it, because it also serves other data and the client's other jobs.
      *
-     * @param uses null unless it is an activation
+     * @param uses the number of uses of an activation; null for any other request
      */
     @Nullable
     String forRequest(@Nullable Long uses) {
@@ -316,7 +336,7 @@ public record GovernedAction(
         return fingerprint.map(hash -> KeyFingerprint.after(noted, hash)).orElse(noted);
     }
 
-    /** That of the one private key which the action is about. */
+    /** Returns the fingerprint of the public key, if the operation is about exactly one private key. */
     private Optional<String> fingerprint() {
         return Optional.ofNullable(key)
                 .filter(each -> each.holdsSecret() && other == null && more.isEmpty())
@@ -341,7 +361,10 @@ public record GovernedAction(
                 : new JobOrigin(requester.origin()).describe(inWords());
     }
 
-    /** What it is in words, null where the other fields of a request tell it. */
+    /**
+     * Describes the operation, or returns null if the other fields of a request say it all. {@code opensKey} is true
+     * for an activation.
+     */
     @Nullable
     String words(boolean opensKey) {
         if (batch != null && !opensKey) {
@@ -363,7 +386,10 @@ public record GovernedAction(
         return KeyWording.isOneOfSeveral(key) || !key.holdsSecret() ? use : null;
     }
 
-    /** Anybody can store a public key under any free label, so only its value tells approvers who gets the wrapped key. */
+    /**
+     * Describes the wrapping of one key by another, with the fingerprint of a public wrapping key. Anybody can store a
+     * public key under any free label, so only the fingerprint tells approvers who gets the wrapped key.
+     */
     private String wrapping(HsmObject wrappingKey, HsmObject wrapped, String howOften) {
         byte[] info = wrappingKey.attributes().bytes(Cka.CKA_PUBLIC_KEY_INFO);
         return operation + " " + KeyWording.version(wrapped) + " (" + wrapped.id() + ") " + howOften + " with "
@@ -373,7 +399,10 @@ public record GovernedAction(
                         : ", whose SHA-256 is " + KeyWording.fingerprint(info).replaceAll("(.{8})(?=.)", "$1 "));
     }
 
-    /** Cut, since a request that is too long could not be read again and would block everybody's. */
+    /**
+     * Returns the key's label for a request. A long label is truncated, because a request that is too long could not be
+     * read back and would block all other requests.
+     */
     String label() {
         return key == null ? "" : ShownText.cut(KeyWording.label(key), KeyWording.LONGEST_IN_REQUEST);
     }
@@ -384,7 +413,7 @@ public record GovernedAction(
                 : ShownText.cut(String.join(",", PolicyTags.of(key.attributes())), KeyWording.LONGEST_IN_REQUEST);
     }
 
-    /** What the records of a key's uses say of it. */
+    /** Returns the label and the tags of a key, as the audit records of its uses have them. */
     public static KeyDetails details(HsmObject key) {
         return new KeyDetails(VersionId.family(key.attributes()), String.join(",", PolicyTags.of(key.attributes())));
     }

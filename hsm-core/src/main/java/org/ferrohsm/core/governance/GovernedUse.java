@@ -31,18 +31,25 @@ import org.ferrohsm.store.api.StoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A use of a key that a policy decides on. Its input is known only at its end, so that is where the approval is spent or a request is opened,
- * before the key computes. A failure after that spends the approval too, or one approval would buy any number of answers.
+ * One use of a key that a policy decides on. An approval is bound to the whole input, so the decision is made when the
+ * input ends and before the key computes: the approval is then spent, or a request is opened. If the result is to be
+ * stored, the approval is only checked at that point, and is spent together with the result.
+ *
+ * <p>A computation that fails spends the approval too, or one approval would give a caller any number of answers. A
+ * failure of the store does not spend an approval that was only checked.
  */
 public final class GovernedUse implements Lease {
-    /** Precedes the data in its digest. */
+    /** The domain separator for the digest of an operation's input. */
     public static final String DATA = "ferrohsm-approval-data-v1";
 
     private enum Stage {
         OPEN,
-        /** It was refused or has to wait, and that is on record. */
+        /** The use was refused or has to wait for approval, and the audit log has recorded that. */
         REFUSED,
-        /** The key may compute, and the approval is spent with the result or with the failure. */
+        /**
+         * The approval has been checked and the key may compute. The approval is spent when the result or the failure
+         * is recorded.
+         */
         PERMITTED,
         SPENT
     }
@@ -54,18 +61,18 @@ public final class GovernedUse implements Lease {
     private Runnable guard = () -> {};
     private UnaryOperator<HsmObject> newest = UnaryOperator.identity();
 
-    /** Null unless the policy has modules. */
+    /** Collects the input for modules; null unless the policy has modules and the operation has a message. */
     private Message.@Nullable Parts parts;
 
     private @Nullable Message message;
 
-    /** Null unless it is a signature. */
+    /** Inspects the input of a signature; null for any other operation. */
     private @Nullable SignedInput input;
 
-    /** Null unless a private key signs. */
+    /** Computes the checksum that approvers see; null unless a private key signs. */
     private @Nullable InputChecksum checksum;
 
-    /** What the record of a single signature says of its data. */
+    /** The details about the signed data that go into the audit record of a single signature. */
     private Map<String, String> signedDetails = Map.of();
 
     private boolean isResumed;
@@ -76,10 +83,10 @@ public final class GovernedUse implements Lease {
     private Stage stage = Stage.OPEN;
     private Runnable approved = () -> {};
 
-    /** Null unless it is a signature that a rule may keep for its caller. */
+    /** The state for keeping the signature; null unless a rule may keep it for its caller. */
     private KeptSignatures.@Nullable Call keeping;
 
-    /** The result of the same call before, once its fetch is on record. */
+    /** The kept signature of an identical earlier call. It is set once the audit log has recorded the fetch. */
     private byte @Nullable [] fetched;
 
     public GovernedUse(Governance governance, GovernedAction action) {
@@ -88,7 +95,10 @@ public final class GovernedUse implements Lease {
         parts = action.operation().hasMessage() && governance.hasModules(action.token()) ? new Message.Parts() : null;
     }
 
-    /** A use that was saved with only the digest of its input. {@code message} is null unless modules need it. */
+    /**
+     * Resumes a saved use, of whose input only the digest {@code bound} is known. {@code message} is null unless
+     * modules need it.
+     */
     GovernedUse(Governance governance, GovernedAction action, byte[] bound, @Nullable Message message) {
         this.governance = governance;
         this.action = action;
@@ -98,10 +108,10 @@ public final class GovernedUse implements Lease {
     }
 
     /**
-     * What another process needs to go on with it once it has been approved; null if none can.
+     * Returns what another process needs to complete this use once it is approved, or null if no other process can.
      *
-     * @param result what it gives, sealed
-     * @param sealer seals the message for the modules, which are asked again
+     * @param result the use's result, already sealed
+     * @param sealer seals the message for the modules, which run again when the use is resumed
      */
     public @Nullable SavedUse saved(String function, byte[] result, UnaryOperator<byte[]> sealer) {
         byte[] digest = bound;
@@ -111,14 +121,17 @@ public final class GovernedUse implements Lease {
                         function, action, digest, result, message == null ? null : sealer.apply(message.encode()));
     }
 
-    /** Tells approvers what the data mean. Only for data that the token has built itself. */
+    /**
+     * Sets the description that tells approvers what the data means. Use it only for data that the token has built
+     * itself.
+     */
     public GovernedUse describedAs(String text) {
         action = action.recovery() ? action.toMake(text) : action.describedAs(text);
         isDescribed = true;
         return this;
     }
 
-    /** Hands the data to {@code signed}, and tells approvers what that makes of them. */
+    /** Passes the input to {@code signed}, whose findings are added to the description for approvers. */
     public GovernedUse signing(@Nullable SignedInput signed) {
         input = signed;
         HsmObject key = action.key();
@@ -142,9 +155,10 @@ public final class GovernedUse implements Lease {
     }
 
     /**
-     * Makes it stand for all of a batch, whose signatures are of these {@code inputs}.
+     * Makes this use cover all signatures of a batch. {@code inputs} has the bytes that each of them signs.
      *
      * @throws org.ferrohsm.core.fault.HsmException FUNCTION_REJECTED if a module would have to decide on several
+     *     signatures at once
      */
     public void cover(Batch batch, List<byte[]> inputs) {
         action = action.covering(batch);
@@ -165,7 +179,10 @@ public final class GovernedUse implements Lease {
         action = action.alsoTo(keys);
     }
 
-    /** Runs {@code check} before the approval is spent, which may be long after the use began. {@code current} gives a key as it is then. */
+    /**
+     * Sets a {@code check} that runs before the approval is spent, which may be long after the use began.
+     * {@code current} returns the state of a key at that time.
+     */
     public GovernedUse guardedBy(UnaryOperator<HsmObject> current, Runnable check) {
         newest = current;
         guard = check;
@@ -206,13 +223,16 @@ public final class GovernedUse implements Lease {
         return true;
     }
 
-    /** Runs {@code effect} once the use is approved, before the key computes. */
+    /** Sets an {@code effect} that runs once the use is approved, before the key computes. */
     public GovernedUse whenApproved(Runnable effect) {
         approved = effect;
         return this;
     }
 
-    /** Whether people decide on it in any case, and not only a limit or a module. */
+    /**
+     * Whether the use needs approvers' votes whatever a module answers, rather than only being subject to a limit or a
+     * module.
+     */
     public boolean needsVotes() {
         ActivePolicy active = governance.activePolicy(action.token());
         Decision decision = active == null ? null : governance.decide(active, action);
@@ -220,13 +240,19 @@ public final class GovernedUse implements Lease {
                 instanceof Decision.NeedsApproval;
     }
 
-    /** Says that {@link #used(Governance.Work)} will store the result. */
+    /**
+     * Declares that {@link #used(Governance.Work)} will store the result. The approval is then only checked before the
+     * key computes, and is spent in the transaction that stores the result.
+     */
     public GovernedUse storing() {
         stores = true;
         return this;
     }
 
-    /** Lets a signature be kept and fetched again, where a rule allows that. Its bytes must then come from {@link #result}. */
+    /**
+     * Lets the signature be kept and fetched again, if a rule allows that. The caller must then get the signature from
+     * {@link #result}.
+     */
     public void keptUnder(Supplier<PrivateRows> login) {
         ActivePolicy active = governance.activePolicy(action.token());
         if (active != null
@@ -237,7 +263,10 @@ public final class GovernedUse implements Lease {
         }
     }
 
-    /** A signature that may be kept is stored in the transaction that spends its approval. */
+    /**
+     * Computes the result, or returns the kept signature of an identical earlier call. A new signature that may be kept
+     * is stored in the transaction that spends its approval.
+     */
     @Override
     public byte[] result(Supplier<byte[]> compute) {
         KeptSignatures.Call call = keeping;
@@ -255,7 +284,7 @@ public final class GovernedUse implements Lease {
         } finally {
             call.made = null;
         }
-        // The same call may have spent the approval in the meantime, and then only its signature leaves.
+        // An identical call may have spent the approval in the meantime. Then only that call's signature is returned.
         return Objects.requireNonNullElse(fetched, made);
     }
 
@@ -276,7 +305,10 @@ public final class GovernedUse implements Lease {
         }
     }
 
-    /** Has the approval only checked. The result must stay in the core until {@link RowUpdates} has spent that. */
+    /**
+     * Makes this use check its approval without spending it. The result must not be given to the caller until
+     * {@link RowUpdates} has spent the approval.
+     */
     public GovernedUse deferred() {
         isDeferred = true;
         return this;
@@ -287,9 +319,10 @@ public final class GovernedUse implements Lease {
     }
 
     /**
-     * The use succeeded, and what comes of it goes into the store with the approval's spending and the record of the use.
+     * Completes a successful use. One transaction spends the approval, records the use and runs {@code work}, which
+     * stores the result.
      *
-     * @throws org.ferrohsm.core.fault.HsmException FUNCTION_REJECTED if it is not allowed, or not approved
+     * @throws org.ferrohsm.core.fault.HsmException FUNCTION_REJECTED if the use is denied or not yet approved
      */
     public void used(Governance.Work work) {
         endInput();
@@ -313,7 +346,10 @@ public final class GovernedUse implements Lease {
         ofCertificate.ifPresent(approval -> governance.signedCertificates().remember(action, approval));
     }
 
-    /** Refuses, or opens a request, as {@link #used} would, but spends and counts nothing. Empty if the use needs no approval, or gets a kept result. */
+    /**
+     * Refuses the use or opens a request, as {@link #used} would, but spends and counts nothing. Returns the approved
+     * request, or empty if the use needs no approval or gets a kept signature.
+     */
     public Optional<RequestRecord> approval() {
         List<RequestRecord> found = new ArrayList<>();
         decide(new Execution.Preview(found::add, keeping, isResumed), tx -> List.of());
@@ -327,13 +363,14 @@ public final class GovernedUse implements Lease {
         }
         try {
             guard.run();
-            // This comes first, because it adds to the action what approvers must know of the input.
+            // End the input first, because that adds its description for approvers to the action.
             byte[] digest = endInput();
             governance.perform(action, digest, message, newest, mode, work);
             fetched = keeping == null ? null : keeping.found;
             stage = stage == Stage.REFUSED ? Stage.OPEN : stage;
         } catch (HsmException e) {
-            // A refusal of the result spends the approval like any other failure. A full or broken store does not.
+            // If the result is refused, stay PERMITTED, so that the approval is spent as for any other failure. A full
+            // or broken store must not spend it.
             boolean isOfResult = e.request() == null && !(e.getCause() instanceof StoreException);
             stage = stage == Stage.PERMITTED && isOfResult ? stage : Stage.REFUSED;
             throw e;
@@ -360,7 +397,8 @@ public final class GovernedUse implements Lease {
         certificate.ifPresent(this::describedAs);
         effect.ifPresent(this::toMake);
         isCertificate = certificate.isPresent();
-        // An equal checksum would suggest that it is an ordinary signature of the approver's file.
+        // Show the checksum only for ordinary data. Otherwise a match would wrongly suggest an ordinary signature of
+        // the approver's file.
         if (checksum != null && !isCertificate && effect.isEmpty()) {
             checksum.end().ifPresent(value -> {
                 noting(DataChecksum.remark(value));
@@ -371,9 +409,11 @@ public final class GovernedUse implements Lease {
 
     @Override
     public void failed(Fault fault) {
-        // A fault of the store or of a place says nothing of the key, and the call can be repeated.
+        // A failure of the store or of a backup place reveals nothing about the key, so the approval stays and the call
+        // can be repeated.
         if (stage == Stage.PERMITTED && fault != Fault.DEVICE_ERROR) {
-            // If another call has spent the approval meanwhile, this one is refused, and its failure does not show.
+            // If another call has spent the approval meanwhile, this throws a refusal, and the caller does not learn of
+            // the failure.
             used(tx -> List.of());
         }
         if (stage != Stage.REFUSED) {

@@ -7,19 +7,25 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
-/** Adds what a change grants to its description. A request that is too long could not be read again, and would block all others. */
+/**
+ * Appends to a change's description the clauses that say what the change grants. Their length is limited, because a
+ * request that is too long could not be read back and would block all other requests.
+ */
 public final class Grants {
     private static final int MOST_BYTES = 8 * 1024;
     private static final String SEPARATOR = "; ";
 
     private Grants() {}
 
-    /** The description with as many clauses as fit, and the number of the rest. */
+    /** Returns the description with as many clauses as fit, followed by the number of those that do not. */
     public static String after(String description, List<String> clauses) {
         return description + shown(clauses, rest -> "it grants " + rest + " more things, which do not fit here");
     }
 
-    /** Puts what clients can fetch, or no longer fetch, before the grants. Each list has its own room, so neither can hide the other. */
+    /**
+     * Appends first the clauses about what clients can or can no longer fetch, and then the grants. Each list has its
+     * own length limit, so that neither can crowd out the other.
+     */
     static String after(String description, List<String> fetches, List<String> grants) {
         return after(
                 description

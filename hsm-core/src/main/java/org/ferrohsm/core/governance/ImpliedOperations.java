@@ -12,24 +12,25 @@ import org.ferrohsm.crypto.mechanism.KeySetDeriver;
 import org.ferrohsm.crypto.mechanism.Mechanism;
 
 /**
- * The other operations that a call effectively performs. Their rules apply too: raw RSA decryption, for example, can sign.
+ * The other operations that a call effectively performs. Their rules apply too: raw RSA decryption, for example, can
+ * sign.
  *
- * @param operations what else
- * @param why whether by the answer itself, or by a key that stays in the token
- * @param ofNothing what it gives besides where it is made of no data
+ * @param operations the implied operations
+ * @param why whether they follow from the call's output, or from a new key that stays in the token
+ * @param ofNothing the further operations that are implied if the call's input is empty
  */
 public record ImpliedOperations(Set<GovernedOperation> operations, Ask.Why why, Set<GovernedOperation> ofNothing) {
-    /** Nothing else. */
+    /** No implied operations. */
     public static final ImpliedOperations NOTHING = new ImpliedOperations(Set.of(), Ask.Why.GIVEN, Set.of());
 
-    /** All that a key can do whose value somebody has. */
+    /** Every use of a key, since whoever has the key's value can perform them all. */
     static final ImpliedOperations EVERYTHING =
             new ImpliedOperations(operations(Gives.ALL_USES), Ask.Why.LEAVES, Set.of());
 
     /**
-     * What a use by a mechanism gives.
+     * Returns the operations that one use of a mechanism implies.
      *
-     * @param usage the attribute that permits the use
+     * @param usage the attribute that permits the use, such as CKA_DECRYPT
      * @param choosesNonce whether the caller knows the nonce beforehand
      */
     public static ImpliedOperations of(Mechanism mechanism, long usage, boolean choosesNonce) {
@@ -39,7 +40,7 @@ public record ImpliedOperations(Set<GovernedOperation> operations, Ask.Why why, 
                 operations(mechanism.gives().ofNothing(usage)));
     }
 
-    /** What it gives where there are no data. */
+    /** Returns the implied operations of a call whose input is empty. */
     ImpliedOperations withoutData() {
         Set<GovernedOperation> all = EnumSet.copyOf(ofNothing);
         all.addAll(operations);
@@ -52,7 +53,10 @@ public record ImpliedOperations(Set<GovernedOperation> operations, Ask.Why why, 
         return operations;
     }
 
-    /** Whether what comes of a use is a key alone, which has the tags of those it is made of. */
+    /**
+     * Whether the use's only result is a key in the token. Such a key inherits the tags of the keys that it is made
+     * from.
+     */
     private static boolean makesKeys(Mechanism mechanism, long usage) {
         KeySetDeriver several = mechanism.setDeriver();
         return usage == Cka.CKA_DERIVE

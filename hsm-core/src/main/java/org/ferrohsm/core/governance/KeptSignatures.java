@@ -26,8 +26,9 @@ import org.ferrohsm.store.entry.StoreEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The approved signatures that their callers can fetch again (ADR 112). Each is a row of the book that is named after its request's
- * subject, so no other caller, data, mechanism or revision of the key finds it.
+ * Stores approved signatures so that their callers can fetch them again (ADR 112). Each is a row of the governance book
+ * whose name is derived from its request's subject. So a call with another caller, other data, another mechanism or
+ * another revision of the key does not find it.
  */
 final class KeptSignatures {
     private static final int MAX_KEPT = 256;
@@ -35,7 +36,10 @@ final class KeptSignatures {
     private static final EntryCodec<Row> ROW =
             RecordFields.codec(Row::encode, Row::decode, "a kept signature is damaged");
 
-    /** {@code sealed} needs a login to open, because programs can use a signature as a secret. */
+    /**
+     * A kept signature, with the request that approved it. Opening {@code sealed} needs a login, because programs can
+     * use a signature as a secret.
+     */
     private record Row(UUID request, byte[] sealed) {
         RecordFields encode() {
             RecordFields fields = new RecordFields();
@@ -55,7 +59,10 @@ final class KeptSignatures {
         }
     }
 
-    /** What the book says of a row, so that removing one needs no reading. */
+    /**
+     * A row's expiry and its caller's account. The governance book lists them, so that rows can be removed without
+     * being read.
+     */
     private record Hint(long until, String account) {
         byte[] encode() {
             byte[] name = account.getBytes(UTF_8);
@@ -71,21 +78,27 @@ final class KeptSignatures {
         }
     }
 
-    /** One call that may fetch an earlier result, or leave its own. */
+    /** The state of one signing call, which may fetch an earlier signature or store its own. */
     static final class Call {
         private final Supplier<PrivateRows> login;
 
-        /** What the key has computed in this call, if anything. */
+        /** The signature that the key has computed in this call; null if there is none. */
         byte @Nullable [] made;
 
-        /** What the last decision has found. It counts only if that transaction has committed. */
+        /**
+         * The kept signature that the last decision has found. It may be used only if that decision's transaction has
+         * committed.
+         */
         byte @Nullable [] found;
 
         Call(Supplier<PrivateRows> login) {
             this.login = login;
         }
 
-        /** Sets {@link #found}, and returns the request that approved it; empty if nothing is kept for this subject. */
+        /**
+         * Looks for an unexpired signature for this subject, and puts it in {@link #found}. Returns the id of the
+         * request that approved it, or empty if there is none.
+         */
         Optional<UUID> find(StoreReader tx, GovernanceState state, Subject subject) {
             StoreEntry<Row> entry = entryOf(state, subject);
             Optional<Row> row = state.hint(entry)
@@ -95,7 +108,7 @@ final class KeptSignatures {
             return row.map(Row::request);
         }
 
-        /** Keeps {@link #made} for as long as its approval could have been used. A call that has failed leaves nothing. */
+        /** Stores {@link #made} until its approval would have expired. A call that has failed stores nothing. */
         void keep(StoreWriter tx, GovernanceState state, RequestRecord approval) {
             byte[] result = made;
             if (result == null) {
@@ -114,7 +127,10 @@ final class KeptSignatures {
                             .encode());
         }
 
-        /** The name depends on the token key, so a token that was initialised again finds no row that it cannot open. */
+        /**
+         * Returns the row for a subject. Its name depends on the token key, so a token that was initialised again finds
+         * no row that it cannot decrypt.
+         */
         private StoreEntry<Row> entryOf(GovernanceState state, Subject subject) {
             return entry(state, login.get().fingerprint(subject.hash()));
         }

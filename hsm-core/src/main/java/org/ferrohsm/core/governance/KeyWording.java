@@ -16,18 +16,18 @@ import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.VersionId;
 import org.ferrohsm.crypto.primitive.HostJce;
 
-/** The words for keys and their tags in requests and refusals. Users' text is quoted, and cut if it is long. */
+/** Describes keys and their tags in requests and refusals. Text from users is quoted, and truncated if it is long. */
 public final class KeyWording {
     static final int LONGEST_IN_REQUEST = 1024;
 
     private KeyWording() {}
 
-    /** The SHA-256 of a SubjectPublicKeyInfo, in hexadecimal. */
+    /** Returns the SHA-256 of a SubjectPublicKeyInfo, in hexadecimal. */
     public static String fingerprint(byte[] publicKeyInfo) {
         return HexFormat.of().formatHex(HostJce.sha256().digest(publicKeyInfo));
     }
 
-    /** A key in words, with its version if it has had others. */
+    /** Describes a key by its label, and by its version number if the key has had several versions. */
     public static String version(HsmObject key) {
         return isOneOfSeveral(key)
                 ? "version " + VersionId.of(key.attributes()).number() + " of the key "
@@ -51,7 +51,7 @@ public final class KeyWording {
                         || VersionId.of(key.attributes()).number() > 1);
     }
 
-    /** The tags that a key is given, in words. */
+    /** Describes the tags that a key gets, and those that they replace. */
     public static String retagging(AttributeSet before, AttributeSet after) {
         Set<String> tags = PolicyTags.of(after);
         Set<String> old = PolicyTags.of(before);
@@ -59,20 +59,23 @@ public final class KeyWording {
                 + (old.isEmpty() ? "" : " in place of " + some(old));
     }
 
-    /** All names, or else a warning: the one that is left out may be the one that matters. */
+    /**
+     * Joins names with commas. If the list has to be truncated, it ends with a warning, because a name that is left out
+     * may be the one that matters.
+     */
     public static String some(Collection<String> names) {
         String all = String.join(", ", names);
         String shown = ShownText.cut(all, LONGEST_IN_REQUEST);
         return shown.equals(all) ? all : shown + ", " + names.size() + " in all, of which the last are NOT SHOWN";
     }
 
-    /** The copies that the destruction of a key leaves. */
+    /** Describes the copies that remain after a key is destroyed. */
     public static String stayingCopies(List<HsmObject> copies) {
         String labels = some(copies.stream().map(KeyWording::quoted).toList());
         return copies.size() == 1 ? "its copy " + labels + " stays" : "its copies " + labels + " stay";
     }
 
-    /** A label that ends where its quotes do. */
+    /** Returns a key's label in quotes that the label cannot close. */
     public static String quoted(HsmObject key) {
         return quoted(label(key));
     }

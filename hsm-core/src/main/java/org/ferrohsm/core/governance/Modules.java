@@ -21,10 +21,10 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.entry.EntryKind;
 
-/** The modules of each token: their rows in its book, and the sandbox that runs them. */
+/** Stores each token's policy modules in its governance book, and runs them in a sandbox. */
 public final class Modules implements AutoCloseable {
 
-    /** What a store that runs no modules calls them in its refusal. */
+    /** The name for modules in the error of a store that does not run them. */
     public static final String NAME = "a policy's module";
 
     private final Transactions store;
@@ -39,10 +39,11 @@ public final class Modules implements AutoCloseable {
     }
 
     /**
-     * Checks the modules for a new policy. Those of the policy in force need not be given again. Not to be called inside a
-     * transaction.
+     * Validates the modules for a new policy. Those of the policy in force need not be given again. Do not call this
+     * inside a transaction.
      *
-     * @throws org.ferrohsm.core.fault.HsmException ARGUMENTS_BAD if one is missing, not named by the policy, or unfit
+     * @throws org.ferrohsm.core.fault.HsmException ARGUMENTS_BAD if a module is missing, is not named by the policy, or
+     *     is invalid
      */
     public void check(UUID token, PolicyDocument policy, List<ModuleCode> given) {
         given.forEach(module -> module.requireIn(policy, "a file"));
@@ -52,7 +53,7 @@ public final class Modules implements AutoCloseable {
         Set<String> stored =
                 store.read(tx -> ledger.read(tx, token).map(Modules::stored).orElse(Set.of()));
         requireAll(policy, stored, given);
-        // Not in the token's own process, where decisions would have to wait.
+        // Use a separate sandbox process, so that the token's decisions do not have to wait for the validation.
         try (Sandbox sandbox = newSandbox.get()) {
             given.stream()
                     .filter(module -> !stored.contains(module.sha256()))
@@ -60,7 +61,7 @@ public final class Modules implements AutoCloseable {
         }
     }
 
-    /** Leaves the book with exactly the modules of a policy. */
+    /** Stores the modules of a policy, and removes all others from the governance book. */
     static void put(StoreWriter tx, GovernanceState state, PolicyDocument policy, List<ModuleCode> given) {
         Set<String> stored = stored(state);
         requireAll(policy, stored, given);
@@ -95,7 +96,7 @@ public final class Modules implements AutoCloseable {
         return state.hints(EntryKind.POLICY_MODULE).keySet();
     }
 
-    /** One decision by a module of the token's policy. Not to be called inside a transaction. */
+    /** Runs a module of the token's policy for one decision. Do not call this inside a transaction. */
     Outcome decide(UUID token, String sha256, ModuleInput input) {
         RunningCall.suspend();
         try {
@@ -113,7 +114,7 @@ public final class Modules implements AutoCloseable {
                 .orElseThrow(() -> Consultation.changed("the policy"));
     }
 
-    /** Ends the process of a token whose policy has no module any more. */
+    /** Stops the sandbox process of a token whose policy no longer has modules. */
     void release(UUID token) {
         Sandbox sandbox = sandboxes.remove(token);
         if (sandbox != null) {

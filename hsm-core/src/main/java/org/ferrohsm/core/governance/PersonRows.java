@@ -23,20 +23,21 @@ import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.entry.EntryKind;
 
 /**
- * The governance rows that hold invitations and sign-ins. No approval guards them, because they give nobody a vote. A row's hint
- * lists the person and the keys that it is about, and it is removed with any of them.
+ * The rows of the governance book that store people's invitations and sign-ins. Changing them needs no approval,
+ * because they give nobody a vote. The book lists each row with the person and the keys that it is about, and the row
+ * is removed when any of those is.
  */
 public record PersonRows(Governance governance) {
 
     private static final int ID_BYTES = 16;
 
-    /** The rows of a token in one transaction. */
+    /** A read-only view of a token's rows in one transaction. */
     public record Rows(StoreReader tx, GovernanceState state) {
         public Optional<byte[]> get(String name) {
             return state.row(tx, state.entry(EntryKind.PERSON_ROW, name));
         }
 
-        /** The rows whose names begin with {@code kind}, ordered by name. */
+        /** Returns the rows whose names begin with {@code kind}, ordered by name. */
         public List<byte[]> all(String kind) {
             return state.hints(EntryKind.PERSON_ROW).keySet().stream()
                     .filter(name -> name.startsWith(kind))
@@ -80,13 +81,15 @@ public record PersonRows(Governance governance) {
             changed = true;
         }
 
-        /** Every change needs a record, because the log vouches for the latest state of the rows. */
+        /**
+         * Adds an audit record. Every change needs one, because the log is what proves that the rows are the latest.
+         */
         public void record(AuditEvent.Builder event) {
             events.add(event);
         }
     }
 
-    /** What stands for an approver's key in names and hints. */
+    /** Returns a short digest that identifies an approver's key in the names and hints of rows. */
     public static byte[] idOf(byte[] key) {
         return Arrays.copyOf(Digests.of("ferrohsm-approver-key-v1", key), ID_BYTES);
     }
@@ -95,7 +98,7 @@ public record PersonRows(Governance governance) {
         return Arrays.copyOf(Digests.of("ferrohsm-person-v1", person.getBytes(StandardCharsets.UTF_8)), ID_BYTES);
     }
 
-    /** Reads one snapshot; empty if the token has no governance data. */
+    /** Reads the rows from one snapshot of the store. Returns empty if the token has no governance data. */
     public <T> Optional<T> read(UUID token, Function<Rows, Optional<T>> reader) {
         return governance
                 .store()

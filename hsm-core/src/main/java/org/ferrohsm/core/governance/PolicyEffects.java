@@ -16,16 +16,22 @@ import org.ferrohsm.core.governance.policy.KeyFacts;
 import org.ferrohsm.core.governance.policy.MatchingRules;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 
-/** What approvers must read of a change of the policy or the people, because no single line of it shows that. It reads no keys. */
+/**
+ * Warns approvers of effects of a change to the policy or the approvers that no single line of the diff shows: keys
+ * that no longer need votes, and quorums that cannot be met. It examines hypothetical keys, and reads no stored key.
+ */
 final class PolicyEffects {
     private static final int MOST_SHOWN = 5;
 
-    /** A rule can combine thousands of tags with thousands of labels, and this runs in a transaction. */
+    /**
+     * The most hypothetical keys that are examined. A rule can combine thousands of tags with thousands of labels, and
+     * this runs in a transaction.
+     */
     private static final int MOST_EXAMINED = 512;
 
     private PolicyEffects() {}
 
-    /** The clauses for a change that leaves this policy and these people. */
+    /** Returns the warnings for a change that results in this policy and these approvers. */
     static List<String> of(Optional<ActivePolicy> before, PolicyDocument policy, People people) {
         List<String> clauses = new ArrayList<>();
         before.map(ActivePolicy::policy)
@@ -41,7 +47,7 @@ final class PolicyEffects {
         return clauses;
     }
 
-    /** A clause for each kind of key that needs no votes any more for an operation. */
+    /** Returns a warning for each kind of key for which an operation no longer needs votes. */
     private static List<String> freed(PolicyDocument before, PolicyDocument after) {
         return clauses(
                 before,
@@ -50,7 +56,7 @@ final class PolicyEffects {
                         "it allows " + uses + " WITHOUT approval for " + keys + ", unless another rule selects them");
     }
 
-    /** A clause for each kind of key whose rules together need more people than there are. */
+    /** Returns a warning for each kind of key whose rules together need more approvers than there are. */
     private static List<String> unreachable(PolicyDocument policy, People people) {
         return clauses(
                 policy,

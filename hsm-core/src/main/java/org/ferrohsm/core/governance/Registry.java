@@ -42,11 +42,15 @@ import org.ferrohsm.store.entry.StoreEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The governance rows that describe clients and issuers. They are protected like the policy. Unlike the policy, they end when
- * the token is initialised again, because they contain secrets of the old token key.
+ * The rows of the governance book that describe clients and issuers. They are protected against tampering like the
+ * policy. Unlike the policy, they are discarded when the token is initialised again, because they contain secrets of
+ * the old token key. The {@link #LASTING} rows are the exception.
  */
 public final class Registry {
-    /** Begins the names of the rows that have no secret, and stay for as long as the policy. */
+    /**
+     * The prefix of the names of rows that contain no secret. Like the policy, they survive when the token is
+     * initialised again.
+     */
     public static final String LASTING = "lasting/";
 
     private static final int LONGEST_DESCRIPTION = 1000;
@@ -59,7 +63,10 @@ public final class Registry {
         this.slots = slots;
     }
 
-    /** The rows in one transaction. The hint of a row is the number of the token's initialisation. */
+    /**
+     * A read-only view of the rows in one transaction. The governance book lists each row with the number of the
+     * initialisation in which it was written, so that rows of an earlier one can be ignored.
+     */
     public record Rows(StoreReader tx, GovernanceState state, long initialisation) {
         public Optional<byte[]> get(String name) {
             return state.hint(entry(state, name))
@@ -76,13 +83,16 @@ public final class Registry {
             return Governance.policy(tx, state).map(ActivePolicy::policy);
         }
 
-        /** Whether a policy is in force whose administration decides on this. */
+        /**
+         * Whether a policy is in force under which this optional administrative operation needs the administration
+         * quorum.
+         */
         public boolean administers(GovernedOperation operation) {
             return policy().filter(policy -> policy.administered().contains(operation))
                     .isPresent();
         }
 
-        /** The rows whose names begin with {@code kind}, ordered by name. */
+        /** Returns the rows whose names begin with {@code kind}, ordered by name. */
         public List<byte[]> all(String kind) {
             boolean isLasting = kind.startsWith(LASTING);
             return state.hints(isLasting ? EntryKind.LASTING_ROW : EntryKind.SERVICE_ROW).keySet().stream()
@@ -96,14 +106,16 @@ public final class Registry {
     /**
      * A change of one row.
      *
-     * @param description states the whole change, because it is what approvers sign
-     * @param needsApproval whether the administration quorum decides, if a policy is in force
-     * @param content null to remove the row
-     * @param leaving the login of the client whose open requests end with the change, or empty
-     * @param more other rows that are stored with it, by name
-     * @param grants what follows from it, which approvers read after the description
-     * @param remarks which keys a client gains or loses. An approval is not bound to them, so other releases find its request
-     * @param isCredential whether it also needs approval where the policy administers {@link GovernedOperation#CREDENTIAL}
+     * @param description the change in words. It must state the whole change, because it is what approvers sign
+     * @param needsApproval whether the change needs the administration quorum, if a policy is in force
+     * @param content the row's new content; null to remove the row
+     * @param leaving the account of a client that is being removed, whose open requests are closed; otherwise empty
+     * @param more other rows that are stored in the same change, by name
+     * @param grants the consequences of the change, which approvers read after the description
+     * @param remarks which keys a client gains or loses. An approval is not bound to them, so that other releases find
+     *     the same request
+     * @param isCredential whether the change also needs approval if the policy administers
+     *     {@link GovernedOperation#CREDENTIAL}
      * @param also runs in the transaction that stores the row
      */
     public record Change(
@@ -122,12 +134,18 @@ public final class Registry {
             this(description, needsApproval, row, content, "", Map.of(), List.of(), List.of(), false, tx -> {});
         }
 
-        /** The removal of a row whose requester goes with it. */
+        /**
+         * Returns a change that removes a client's row and closes the open requests of its account, {@code leaving}. It
+         * needs no approval.
+         */
         public static Change removal(String description, String row, String leaving) {
             return new Change(description, false, row, null, leaving, Map.of(), List.of(), List.of(), false, tx -> {});
         }
 
-        /** A copy with those of these rows that it does not write already. */
+        /**
+         * Returns a copy that also stores these rows. If the change already has a further row of the same name, that
+         * one wins.
+         */
         public Change with(Map<String, byte[]> rows) {
             Map<String, byte[]> all = new HashMap<>(rows);
             all.putAll(more);
@@ -158,7 +176,7 @@ public final class Registry {
             return Grants.after(description, remarks, grants);
         }
 
-        /** A copy with its grants in the description, to which an approval is bound. */
+        /** Returns a copy whose description includes the grants, so that an approval is bound to them too. */
         private Change boundInFull() {
             return new Change(
                     Grants.after(description, grants),
@@ -174,7 +192,7 @@ public final class Registry {
         }
     }
 
-    /** Reads one snapshot; empty if the token has no governance data. */
+    /** Reads the rows from one snapshot of the store. Returns empty if the token has no governance data. */
     public <T> Optional<T> read(UUID token, Function<Rows, Optional<T>> reader) {
         if (slots.governance(token) == null) {
             return Optional.empty();
@@ -188,7 +206,7 @@ public final class Registry {
                         .flatMap(state -> reader.apply(new Rows(tx, state, initialisation))));
     }
 
-    /** The rows of every other token, in the same transaction. */
+    /** Returns the rows of every other token, read in the same transaction as {@code own}. */
     public List<Rows> others(Rows own) {
         StoreReader tx = own.tx;
         return tx.tokens().stream()
@@ -199,12 +217,15 @@ public final class Registry {
                 .toList();
     }
 
-    /** The label of the token with these rows. */
+    /** Returns the label of the token to which these rows belong. */
     public String label(Rows rows) {
         return slots.description(rows.tx, rows.state.token()).label();
     }
 
-    /** Like {@link #read}, but reads again only after the token's governance has changed. */
+    /**
+     * Returns a supplier that caches the result of {@link #read}. It reads again only after the token's governance or
+     * its initialisation has changed.
+     */
     public <T> Supplier<Optional<T>> watch(UUID token, Function<Rows, Optional<T>> reader) {
         record Seen<V>(byte @Nullable [] state, Initialisation initialisation, Optional<V> value) {}
         AtomicReference<Seen<T>> last = new AtomicReference<>();
@@ -221,10 +242,10 @@ public final class Registry {
     }
 
     /**
-     * Makes and records the change that {@code planner} returns, if any.
+     * Applies and records the change that {@code planner} returns, if there is one.
      *
-     * @param keys those of the login that makes the change
-     * @throws HsmException FUNCTION_REJECTED until it is approved
+     * @param keys the token keys of the login that makes the change
+     * @throws HsmException FUNCTION_REJECTED until the change is approved
      */
     public void change(
             TokenKeys keys, Requester requestedBy, AuditAction action, Function<Rows, Optional<Change>> planner) {
@@ -255,7 +276,8 @@ public final class Registry {
             governance.ledger().save(tx, state, store(tx, rows, requestedBy, action, change));
             return Optional.empty();
         }
-        // Under version 1, a node of release 1.0.0 must find the same request, and knows no grants.
+        // Under policy format 1, the approval is not bound to the grants: a node of release 1.0.0 must find the same
+        // request, and knows no grants.
         Change bound = policy.get().policy().administersEverything() ? change.boundInFull() : change;
         GovernedOperation operation = isCredential ? GovernedOperation.CREDENTIAL : GovernedOperation.PEOPLE;
         Optional<HsmException> refusal = governance.perform(
@@ -269,7 +291,7 @@ public final class Registry {
         return refusal;
     }
 
-    /** Stores a row without asking anybody, and returns the records of that. */
+    /** Stores a change without checking for approval, and returns its audit records. */
     List<AuditEvent.Builder> store(
             StoreWriter tx, Rows rows, Requester requestedBy, AuditAction action, Change change) {
         write(tx, rows, change);
@@ -279,7 +301,7 @@ public final class Registry {
                 .requestHash(digest(change))
                 .detail("change", change.description));
         if (change.needsApproval && action == AuditAction.CLIENT_CHANGE) {
-            // Those who have voted before have not agreed to undo this.
+            // Close other requests to change this client. Those who voted on them have not agreed to undo this change.
             endRequests(
                     tx,
                     rows.state,
@@ -288,7 +310,8 @@ public final class Registry {
                     events);
         }
         if (!change.leaving.isEmpty()) {
-            // A later client with the same name must not inherit them. A review checks on the requester, so it stays.
+            // Close the removed client's requests, so that a later client with the same name cannot inherit them. A
+            // review stays, because it is a check on the requester.
             endRequests(
                     tx,
                     rows.state,
@@ -297,7 +320,7 @@ public final class Registry {
                     "its requester has been removed",
                     events);
             KeptSignatures.removeOf(tx, rows.state, change.leaving);
-            // Nor may a later client with the same name go on with its programs' sessions.
+            // End the client's logins too, so that a later client with the same name cannot continue its sessions.
             LoginMark.change(tx, rows.state.token(), new Holder(Role.USER, change.leaving), new SecureRandom());
         }
         return events;
@@ -335,7 +358,8 @@ public final class Registry {
                 rows.state.remove(tx, rows.state.entry(EntryKind.SERVICE_ROW, name));
             }
         });
-        // Rows have the keys of issuers and the shares of a dealing, and change too rarely to tell which do.
+        // Treat every replaced or removed row as a secret to erase. Some contain issuers' keys or the shares of a
+        // shared key, and rows change too rarely for it to be worth telling which.
         if (rows.state.hint(rows.state.entry(EntryKind.SERVICE_ROW, change.row)).isPresent()) {
             tx.erasesSecret();
         }
@@ -366,7 +390,9 @@ public final class Registry {
         return ByteBuffer.wrap(hint).getLong();
     }
 
-    /** What waits because the store has another history. */
+    /**
+     * Returns the {@link Hold}, which says what must wait while the store has another history that nobody has settled.
+     */
     public Hold hold() {
         return governance.audit().hold();
     }

@@ -52,7 +52,7 @@ final class RequestAudit {
         return event;
     }
 
-    /** {@code next} is the request with the vote. */
+    /** Builds the audit record of a vote. {@code next} is the request's record after the vote. */
     static AuditEvent.Builder voted(RequestRecord next, Vote vote, Approver approver) {
         AuditAction action = switch (vote.verdict()) {
             case APPROVE -> AuditAction.APPROVAL_APPROVE;
@@ -72,7 +72,7 @@ final class RequestAudit {
         return event;
     }
 
-    /** Adds what every record of a request has. */
+    /** Adds the fields that every audit record about a request has. */
     static AuditEvent.Builder about(AuditEvent.Builder event, RequestRecord record) {
         Request request = record.request();
         if (request.subject().object() != null && request.subject().objectVersion() != null) {

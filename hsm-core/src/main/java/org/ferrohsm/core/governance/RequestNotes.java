@@ -21,18 +21,22 @@ import org.ferrohsm.store.entry.EntryKind;
 import org.ferrohsm.store.entry.StoreEntry;
 
 /**
- * What the token keeps beside an open request for a change of its people or clients. It shares its entry with the results of waiting calls,
- * which only requests for keys have, so every release removes it when the request ends.
+ * Stores extra data for an open request that changes approvers or clients: the resulting approvers, or the name of the
+ * client's row. It uses the same entry as the saved calls, which only requests for keys have. So every release removes
+ * the data when the request ends.
  */
 final class RequestNotes {
     private RequestNotes() {}
 
-    /** Keeps the approvers that a waiting change would leave. */
+    /** Stores the approvers that would result from the change that {@code refusal} is waiting for. */
     static void keepPeople(StoreWriter tx, GovernanceState state, HsmException refusal, People after) {
         keep(tx, state, refusal, after.encode());
     }
 
-    /** The approvers after a request's change. What was kept counts only if the request has its digest. */
+    /**
+     * Returns the approvers that would result from a request which changes only approvers; otherwise empty. The stored
+     * data is used only if it has the digest in the request.
+     */
     static Optional<People> peopleAfter(StoreReader tx, GovernanceState state, Request request) {
         byte[] data = request.subject().data();
         return switch (request.subject().operation()) {
@@ -51,7 +55,7 @@ final class RequestNotes {
         };
     }
 
-    /** Keeps the name of the row that a waiting change would replace. */
+    /** Stores the name of the row that would be replaced by the change that {@code refusal} is waiting for. */
     static void keepRow(StoreWriter tx, GovernanceState state, HsmException refusal, String row) {
         keep(tx, state, refusal, encoded(row));
     }

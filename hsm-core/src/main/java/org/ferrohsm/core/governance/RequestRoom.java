@@ -14,18 +14,22 @@ import org.ferrohsm.core.governance.approval.Subject;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 
 /**
- * The limit on a token's open requests. A new request is never refused: if there is no room, a request of the account that has the
- * most is ended. Requests about the token itself, such as its policy, have a limit of their own.
+ * Limits the number of a token's open requests. A new request is never refused: at the limit, a request of the
+ * requester who has the most is closed instead. Requests about the token itself, such as its policy, have a separate
+ * limit.
  */
 final class RequestRoom {
-    /** Requests for operations with keys. */
+    /** The maximum number of open requests for operations with keys. */
     static final int OF_KEYS = 1000;
 
     private static final int OF_TOKEN = 50;
 
     private RequestRoom() {}
 
-    /** The request that has to end before {@code next} is opened: one that nobody has voted on if there is any, and the oldest. */
+    /**
+     * Chooses the request to close before {@code next} is opened; empty if the limit is not reached. Among the requests
+     * of the requester who has the most, it prefers those without votes, and then the oldest.
+     */
     static Optional<RequestRecord> toEnd(List<RequestRecord> open, Subject next) {
         List<RequestRecord> sharing = open.stream()
                 .filter(each -> !isReview(each.request().subject())
@@ -51,7 +55,7 @@ final class RequestRoom {
         return subject.object() != null;
     }
 
-    /** Reviews wait as long as it takes. */
+    /** Whether a request is a review. Reviews do not count towards the limit, and are never closed to make room. */
     private static boolean isReview(Subject subject) {
         return subject.operation() == GovernedOperation.REVIEW;
     }

@@ -42,13 +42,19 @@ import org.ferrohsm.store.entry.EntryKind;
 import org.ferrohsm.store.entry.StoreEntry;
 import org.jspecify.annotations.Nullable;
 
-/** The open requests of a token. Everything happens inside the caller's transaction, on its book. */
+/**
+ * Stores the requests of a token, and opens, votes on, spends and closes them. Every method works on the token's
+ * governance book, inside the caller's transaction.
+ */
 final class RequestStore {
     private static final EntryCodec<RequestRecord> RECORD =
             EntryCodec.cbor(RequestRecord::encode, RequestStore::decode);
     private static final EntryCodec<SavedUse> USE = EntryCodec.cbor(SavedUse::encode, SavedUse::decode);
 
-    /** The detail by which records of an emergency are found; it says whose approval was missing. */
+    /**
+     * The name of the audit detail that marks a break-glass approval or use. Its value is the regular quorum that was
+     * bypassed.
+     */
     private static final String BREAK_GLASS = "break-glass";
 
     private static final Duration REVIEW_WITHIN = Duration.ofDays(3650);
@@ -58,7 +64,10 @@ final class RequestStore {
     private final VoteCounter voteCounter;
     private final SecureRandom random;
 
-    /** Each token's open requests by the digests of their rows. All are looked at whenever one is opened. */
+    /**
+     * A cache of each token's open requests, by the digests of their rows. It is needed because opening a request
+     * examines all open ones.
+     */
     private final Map<UUID, Map<ByteBuffer, RequestRecord>> seen = new ConcurrentHashMap<>();
 
     RequestStore(VoteCounter voteCounter, SecureRandom random) {
@@ -70,7 +79,7 @@ final class RequestStore {
         return voteCounter;
     }
 
-    /** The open request for exactly this, empty if there is none. */
+    /** Finds the open request for exactly this subject. */
     Optional<RequestRecord> open(StoreReader tx, GovernanceState state, Subject subject) {
         byte[] wanted = subject.hash();
         byte[] hint = Arrays.copyOf(wanted, HINT);
@@ -81,7 +90,7 @@ final class RequestStore {
                 .findFirst();
     }
 
-    /** Every open request, oldest first. */
+    /** Returns every open request, oldest first. */
     List<RequestRecord> all(StoreReader tx, GovernanceState state) {
         Map<ByteBuffer, RequestRecord> before = seen.getOrDefault(state.token(), Map.of());
         Map<ByteBuffer, RequestRecord> now = new LinkedHashMap<>();
@@ -98,7 +107,7 @@ final class RequestStore {
         return all;
     }
 
-    /** A request, open or over. */
+    /** Finds a request by its id, whether it is open or has ended. */
     Optional<RequestRecord> find(StoreReader tx, GovernanceState state, UUID id) {
         StoreEntry<RequestRecord> entry = entry(state, id);
         return state.row(tx, entry)
@@ -153,7 +162,7 @@ final class RequestStore {
         return record;
     }
 
-    /** Ends what is overdue, and what has to go for one request more. */
+    /** Closes the overdue requests, and one more if the token has reached its limit of open requests. */
     private void makeRoom(StoreWriter tx, GovernanceState state, Subject next, List<AuditEvent.Builder> events) {
         List<RequestRecord> open = new ArrayList<>();
         for (RequestRecord record : all(tx, state)) {
@@ -181,7 +190,7 @@ final class RequestStore {
                 : new Emergency(glass.quorum(), glass.after().toMillis(), state.moment());
     }
 
-    /** Opens the review of a use by the way of an emergency, which those decide who should have approved it. */
+    /** Opens the review of a break-glass use, unless one is already open. The request's regular quorum decides it. */
     private void review(
             StoreWriter tx,
             GovernanceState state,
@@ -219,15 +228,18 @@ final class RequestStore {
         }
     }
 
-    /** The terms of a review by a quorum: it waits as long as it takes. */
+    /**
+     * Returns the terms of a review by this quorum. Their deadlines are nominal, because a pending review never
+     * expires.
+     */
     static ApprovalTerms review(Quorum quorum) {
         return new ApprovalTerms(quorum, REVIEW_WITHIN, REVIEW_WITHIN, null, null, false, false, false);
     }
 
     /**
-     * Refuses an emergency while a use by an earlier one has not been reviewed.
+     * Refuses a break-glass approval while an earlier break-glass use is waiting for its review.
      *
-     * @throws org.ferrohsm.core.fault.HsmException FUNCTION_REJECTED
+     * @throws org.ferrohsm.core.fault.HsmException FUNCTION_REJECTED if there is such a use
      */
     private void requireReviewed(StoreReader tx, GovernanceState state) {
         all(tx, state).stream().filter(RequestStore::isOfEmergency).findFirst().ifPresent(each -> {
@@ -236,7 +248,9 @@ final class RequestStore {
         });
     }
 
-    /** Whether the use of a key in an emergency waits for its review; a restored token's own review names no key. */
+    /**
+     * Whether this is the pending review of a break-glass use. The review of a restore differs in that it names no key.
+     */
     private static boolean isOfEmergency(RequestRecord record) {
         Subject subject = record.request().subject();
         return subject.operation() == GovernedOperation.REVIEW
@@ -245,8 +259,10 @@ final class RequestStore {
     }
 
     /**
-     * Whether an approved request may be used now, each of its signatures looked at again. The votes that are left after a voter's removal
-     * do not turn a regular approval into an emergency that has not waited.
+     * Whether an approved request is still valid under the current policy and approvers. Every vote is verified again.
+     *
+     * <p>After a voter's removal, the remaining votes may meet only the break-glass quorum. They then count only if the
+     * break-glass delay had passed when the request was approved.
      */
     boolean isGood(RequestRecord record, GovernanceState state, ActivePolicy activePolicy) {
         return Arrays.equals(record.request().policyHash(), activePolicy.hash())
@@ -261,7 +277,7 @@ final class RequestStore {
                 && voteCounter.isMetInEmergency(record.request(), votes, people);
     }
 
-    /** Spends one use of an approved request; one in an emergency is to be reviewed. */
+    /** Spends one use of an approved request. A break-glass use also opens a review. */
     void use(
             StoreWriter tx,
             GovernanceState state,
@@ -283,9 +299,9 @@ final class RequestStore {
     }
 
     /**
-     * Takes a vote.
+     * Checks and stores a vote, and returns the request's new record.
      *
-     * @throws org.ferrohsm.core.fault.HsmException FUNCTION_REJECTED, with the reason, if it does not count
+     * @throws org.ferrohsm.core.fault.HsmException FUNCTION_REJECTED, with the reason, if the vote does not count
      */
     RequestRecord vote(
             StoreWriter tx,
@@ -313,14 +329,18 @@ final class RequestStore {
         return next;
     }
 
-    /** A review that is open holds the next emergency back, but must not keep the regular quorum from voting. */
+    /**
+     * Whether a vote must count only towards the regular quorum: the voter is in that quorum, and a break-glass use is
+     * waiting for its review. Such a review blocks the next break-glass approval, but must not keep the regular
+     * approvers from voting.
+     */
     private boolean countsOnlyRegularly(
             StoreReader tx, GovernanceState state, Request request, Optional<Approver> voter) {
         return voter.filter(each -> VoteCounter.isAmong(request.quorum(), each)).isPresent()
                 && all(tx, state).stream().anyMatch(RequestStore::isOfEmergency);
     }
 
-    /** Ends a request. */
+    /** Closes a request as expired or superseded, and adds the audit record to {@code events}. */
     void end(
             StoreWriter tx,
             GovernanceState state,
@@ -340,7 +360,7 @@ final class RequestStore {
         end(tx, state, record, RequestState.Event.EXPIRY, why, events);
     }
 
-    /** The entry with the use that waits for a request. It is removed when the request is over. */
+    /** Returns the entry for the saved call that is waiting for a request. It is removed when the request ends. */
     static StoreEntry<SavedUse> savedUse(GovernanceState state, UUID request) {
         return state.entry(EntryKind.REQUEST_RESULT, request).as(USE);
     }

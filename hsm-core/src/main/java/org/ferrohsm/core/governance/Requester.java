@@ -7,11 +7,11 @@ import org.ferrohsm.audit.record.RequesterId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The call in which somebody asks for an operation: who they are, and what approvers and the audit log learn besides.
+ * The caller who asks for an operation, with the context that approvers and the audit log are given.
  *
- * @param purpose what the application says it is doing, for approvers; empty if it says nothing
- * @param session the session's handle, null outside a session
- * @param id what policies and quorums know the requester by
+ * @param purpose the purpose that the application states, for approvers; empty if it states none
+ * @param session the session's handle; null outside a session
+ * @param id the identity by which policies and quorums know the requester
  * @param origin the CI job that the HTTP service has found in the caller's JWT; empty for other callers
  */
 public record Requester(
@@ -20,7 +20,7 @@ public record Requester(
         this(actor, purpose, session, id, "");
     }
 
-    /** The call of a program that acts for itself. */
+    /** Creates the requester for a program that acts for itself. */
     public Requester(Actor actor, String purpose, @Nullable Long session) {
         this(actor, purpose, session, RequesterId.ofProgram(actor));
     }

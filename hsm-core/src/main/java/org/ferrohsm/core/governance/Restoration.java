@@ -22,8 +22,9 @@ import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.store.api.StoreWriter;
 
 /**
- * The transfer of a restored token's governance into its new log. Requests that were open or approved at the time of the backup are
- * ended, because they may have been used since. The policy's administrators are asked to review the restore.
+ * Carries a restored token's governance over into its new audit log. It closes the requests that were pending or
+ * approved at the time of the backup, because they may have been used since. It then asks the administration quorum to
+ * review the restore.
  */
 public final class Restoration {
     private static final String WHY = "the token has been restored from a backup";
@@ -40,22 +41,25 @@ public final class Restoration {
         this.requestStore = new RequestStore(voteCounter, random);
     }
 
-    /** Ends the days in which a restore spares votes, which a time that is set back would begin again. */
+    /**
+     * Removes the time of the last restore. For some days after that time, the service's credentials can be reissued
+     * without votes, and setting the token's time back would start that period again.
+     */
     static void forget(StoreWriter tx, GovernanceState state) {
         state.remove(tx, Registry.entry(state, TIME));
     }
 
-    /** When a token was last restored, by its own time. */
+    /** Returns when the token was last restored, in milliseconds by the token's own time. */
     public static Optional<Long> time(Registry.Rows rows) {
         return rows.get(TIME).map(row -> ByteBuffer.wrap(row).getLong());
     }
 
     /**
-     * Records that a token has been restored.
+     * Records that a token has been restored, closes its requests, and opens the review if it has a policy.
      *
-     * @param event the record of it
-     * @param backup digest of the backup
-     * @param facts what the reviewers read, given the number of requests that have been ended
+     * @param event the audit record of the restore
+     * @param backup the digest of the backup
+     * @param facts builds the text for the reviewers from the number of requests that were closed
      */
     public void adopt(
             StoreWriter tx,
@@ -76,7 +80,8 @@ public final class Restoration {
                 new byte[0]);
         List<RequestRecord> open = requestStore.all(tx, state);
         for (RequestRecord each : open) {
-            // The log that told of these requests has ended, so no record ends them in this one.
+            // Discard the audit record: the log that recorded these requests has ended, and the new log does not know
+            // them.
             requestStore.end(tx, state, each, RequestState.Event.SUPERSESSION, WHY, new ArrayList<>());
         }
         KeptSignatures.removeAll(tx, state);

@@ -26,7 +26,10 @@ import org.ferrohsm.core.governance.policy.Quorum;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
-/** The governance of {@code store resume} in one token: its approval, the end of open requests, and its records (ADR 109). */
+/**
+ * The part of {@code store resume} that concerns one token's governance: it gets the approval, closes the open requests
+ * and writes the audit records (ADR 109).
+ */
 public final class Resumption {
     private static final String WHY = "the store had another history";
 
@@ -36,7 +39,10 @@ public final class Resumption {
     private final GovernedAction action;
     private final byte[] data;
 
-    /** Approvers read {@code text}, and their approval holds for it and {@code history}. */
+    /**
+     * Prepares the operation for one token. Approvers read {@code text}, and their approval is bound to both
+     * {@code text} and {@code history}.
+     */
     public Resumption(Governance governance, UUID token, Requester requester, String text, String history) {
         this.governance = governance;
         this.ledger = governance.ledger();
@@ -45,9 +51,11 @@ public final class Resumption {
         this.data = Digests.of("ferrohsm-store-resume-v1", (history + "\n" + text).getBytes(UTF_8));
     }
 
-    /** Opens the request unless it has been approved, and returns what to throw once that is committed.
+    /**
+     * Opens the request, unless it is already approved or the token has no policy. Returns the exception to throw after
+     * the commit.
      *
-     * @param other the other history, if its administration has a say too
+     * @param other the store's other history, if its administration quorum must approve too
      */
     public Optional<HsmException> ask(StoreWriter tx, Optional<StoreReader> other) {
         return withPolicy(
@@ -89,7 +97,10 @@ public final class Resumption {
         return action.event(AuditAction.RESUME);
     }
 
-    /** Fails unless the votes also meet the administration of the other history. Otherwise a rewind would undo a change of people. */
+    /**
+     * Throws unless the votes also meet the administration quorum of the other history. Otherwise rolling the store
+     * back would undo a change of the approvers.
+     */
     public void requireVotesOf(StoreReader tx, StoreReader other) {
         ActivePolicy theirs = policyIn(other).orElse(null);
         if (theirs == null) {
@@ -114,7 +125,8 @@ public final class Resumption {
     }
 
     /**
-     * Ends the open requests, which may have been used or denied in the other history, takes the planned rows, and records all that.
+     * Closes the open requests, copies the rows that the merge has planned, and writes the audit records. The requests
+     * are closed because the other history may have used or denied them.
      *
      * @param isNew whether the token has just been copied from the other history
      */
@@ -139,7 +151,8 @@ public final class Resumption {
             return;
         }
         for (RequestRecord open : governance.requestStore().all(tx, state)) {
-            // A review allows nothing, and this log has no record of a new token's requests.
+            // A review stays open, because it authorises nothing. A copied token loses all its requests without an
+            // audit record, because this log never recorded them.
             if (isNew || open.request().subject().operation() != GovernedOperation.REVIEW) {
                 governance
                         .requestStore()

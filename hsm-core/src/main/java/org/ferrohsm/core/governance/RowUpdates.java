@@ -17,13 +17,18 @@ import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.entry.EntryKind;
 import org.jspecify.annotations.Nullable;
 
-/** Changes several rows of the {@link Registry} at once. They hold no secret, so their old versions need no erasing. */
+/**
+ * Changes several rows of the {@link Registry} at once. The rows must contain no secret, because their old versions are
+ * not erased.
+ */
 public record RowUpdates(Governance governance, Slots slots) {
     /**
-     * One change.
+     * The rows to store in one transaction, with their audit record.
      *
-     * @param issued the records of certificates, by their ids. They are not in the book, so that there can be any number of them
-     * @param action what a policy's administration must approve, with a description that states the whole change; null for nothing
+     * @param issued the records of issued certificates, by their ids. The governance book does not list them, so that
+     *     there can be any number
+     * @param action the operation that the administration quorum must approve, whose description states the whole
+     *     change; null if no approval is needed
      */
     public record Update(
             Map<String, byte[]> rows,
@@ -31,12 +36,15 @@ public record RowUpdates(Governance governance, Slots slots) {
             AuditEvent.Builder event,
             @Nullable GovernedAction action) {}
 
-    /** What a caller gets, and the change that goes with it. */
+    /** The result for the caller, and the update to store with it, if there is one. */
     public record Planned<T>(T result, Optional<Update> update) {}
 
     private record Outcome<T>(T result, Optional<HsmException> refusal) {}
 
-    /** Plans and makes a change in one transaction. Throws FUNCTION_REJECTED until it is approved. */
+    /**
+     * Plans and stores an update in one transaction. If it needs approval, this throws FUNCTION_REJECTED until it is
+     * approved.
+     */
     public <T> T make(TokenKeys keys, Function<Registry.Rows, Planned<T>> planner) {
         Outcome<T> outcome = governance.store().write(tx -> {
             slots.requireSame(tx, keys.token(), keys.initialisation());
@@ -53,7 +61,10 @@ public record RowUpdates(Governance governance, Slots slots) {
         return outcome.result;
     }
 
-    /** Makes a change that follows from a {@linkplain GovernedUse#deferred deferred} use of a key, and spends its approval with it. */
+    /**
+     * Stores an update that results from a {@linkplain GovernedUse#deferred deferred} use of a key, and spends that
+     * use's approval in the same transaction.
+     */
     public void makeWith(GovernedUse use, TokenKeys keys, Function<Registry.Rows, Optional<Update>> planner) {
         use.usedFor(new Execution.SpendOnBook((tx, state) -> {
             slots.requireSame(tx, keys.token(), keys.initialisation());

@@ -18,20 +18,20 @@ import org.ferrohsm.crypto.object.VersionId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A use that waits for approval, in the form in which another process can resume it (PKCS#11 3.2 section 5.21.2).
+ * A call that is waiting for approval, saved so that another process can resume it (PKCS#11 3.2 section 5.21.2).
  *
- * @param function the function that waits, e.g. {@code C_Sign}
- * @param action as what the use is recorded
- * @param operation what it is
- * @param key the stored key
- * @param keyVersion the key's version
- * @param mechanism CKM_*
- * @param parameters digest of the mechanism's parameters, null if there are none
- * @param data digest of what the key is used on
+ * @param function the PKCS#11 function, such as {@code C_Sign}
+ * @param action the type of the use's audit record
+ * @param operation the operation, as the policy names it
+ * @param key the id of the stored key
+ * @param keyVersion the revision of the key
+ * @param mechanism the CKM_* value
+ * @param parameters the digest of the mechanism's parameters; null if there are none
+ * @param data the digest of the input
  * @param requester who asked
- * @param result what the use gives, sealed
- * @param isOutcome whether {@code result} can also be a failure, and is padded
- * @param message what modules see of it, sealed; null if the policy has none
+ * @param result the call's result, sealed
+ * @param isOutcome whether {@code result} is padded and can also contain a failure
+ * @param message the input as modules see it, sealed; null if the policy has no modules
  */
 public record SavedUse(
         String function,
@@ -48,12 +48,15 @@ public record SavedUse(
         byte @Nullable [] message) {
     private static final long FORMAT = 1;
     private static final long FORMAT_WITH_MESSAGE = 2;
-    /** What an outcome adds to the format's number. */
+    /** Is added to the format version if {@code isOutcome} is true. */
     private static final long WITH_OUTCOME = 2;
 
     private static final int DIGEST = 32;
 
-    /** The use as its own process has it; {@code null} where it cannot go on elsewhere, since the key cannot. */
+    /**
+     * Builds the saved form of a use. Returns null if the use cannot be resumed elsewhere, because its key is a session
+     * key or is out of use.
+     */
     static @Nullable SavedUse of(
             String function, GovernedAction governedAction, byte[] data, byte[] result, byte @Nullable [] message) {
         HsmObject key = governedAction.key();
@@ -74,7 +77,7 @@ public record SavedUse(
                         message);
     }
 
-    /** A copy of this use by {@code caller}, with the reopened key. */
+    /** Recreates the use for {@code caller}, who resumes it with the reopened key. */
     public GovernedUse by(
             Governance governance,
             UUID token,
@@ -88,8 +91,11 @@ public record SavedUse(
     }
 
     /**
-     * Whether its result is right for another use of the same request too. The digests do not cover the signature of a verification,
-     * or a nonce that the token has made. The results must not be compared, since that would tell of them before the approval.
+     * Whether this saved call may replace another one for the same request, because its result is right for both.
+     *
+     * <p>Only signing and decrypting qualify: the digests cover neither the signature of a verification nor a nonce
+     * that the token has generated. The results themselves must not be compared, because that would reveal something
+     * about them before the approval.
      */
     boolean canReplace(SavedUse other) {
         return (operation == GovernedOperation.SIGN || operation == GovernedOperation.DECRYPT)

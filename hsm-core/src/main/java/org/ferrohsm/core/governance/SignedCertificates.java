@@ -22,8 +22,9 @@ import org.ferrohsm.core.governance.policy.Quorum;
 import org.ferrohsm.crypto.object.HsmObject;
 
 /**
- * The certificates that this process has just signed with an approval. Their requests have shown what they say, so the same votes
- * can count for storing them (ADR 84). One that is forgotten only needs a second request.
+ * Remembers the certificates that this process has just signed with an approval. The request to sign has shown the
+ * certificate's content, so the same votes can also count for storing it (ADR 84). If an entry is lost, storing the
+ * certificate only needs a second request.
  */
 public final class SignedCertificates {
     private static final int MAX_KEPT = 1024;
@@ -41,7 +42,10 @@ public final class SignedCertificates {
         this.clock = clock;
     }
 
-    /** The description of a request to sign these bytes, if they are a certificate and the policy administers those. */
+    /**
+     * Returns the description for a request to sign these bytes. It is empty unless they are a TBSCertificate, and the
+     * policy demands approval for storing certificates.
+     */
     Optional<String> describe(GovernedAction signing, byte[] der) {
         ActivePolicy active = governance.activePolicy(signing.token());
         HsmObject key = signing.key();
@@ -64,9 +68,9 @@ public final class SignedCertificates {
     }
 
     /**
-     * Stores a certificate if the votes for its signature are also enough for that, and returns whether it did.
+     * Stores a certificate if the votes for signing it are also enough for storing it, and returns whether it did.
      *
-     * @param content its TBSCertificate
+     * @param content the certificate's TBSCertificate
      */
     public boolean store(GovernedAction storing, byte[] content, Governance.Work work) {
         Signed signed = last.get(signer(storing));
@@ -105,7 +109,10 @@ public final class SignedCertificates {
                         .isPresent();
     }
 
-    /** The signing key's quorum may be a weaker one, and passkeys do not count for the administration. */
+    /**
+     * Whether the votes for the signature also meet the quorum for storing the certificate. They are counted again
+     * because the signing key's quorum may be weaker, and passkeys do not count for the administration.
+     */
     private boolean isEnough(RequestRecord approval, ActivePolicy active, GovernedAction storing) {
         if (!Arrays.equals(approval.request().policyHash(), active.hash())
                 || !(governance.decide(active, storing) instanceof Decision.NeedsApproval needs)

@@ -25,16 +25,22 @@ import org.ferrohsm.store.entry.EntryCodec;
 import org.ferrohsm.store.entry.EntryKind;
 import org.ferrohsm.store.entry.StoreEntry;
 
-/** Closes the requests that can have no effect any more, so that nobody votes on them. */
+/** Closes requests that can no longer have an effect, so that nobody votes on them. */
 public record StaleRequests(Governance governance) {
     private static final EntryCodec<JobOrigin> JOB =
             EntryCodec.TEXT.map(JobOrigin::text, text -> Optional.of(new JobOrigin(text)));
 
-    /** Why the requests for a key are void, unless they are for {@code revision} or a later one. */
+    /**
+     * A change of a key that invalidates its requests for revisions before {@code revision}. {@code why} is the reason
+     * with which they are closed.
+     */
     public record KeyChanged(long revision, String why) {
         public static final KeyChanged DESTROYED = new KeyChanged(Long.MAX_VALUE, "the key was destroyed");
 
-        /** {@code rotates} says that the change has also added a version. */
+        /**
+         * Chooses the reason from the key's states before and after the change. {@code rotates} says that the change
+         * has also added a version of the key.
+         */
         public static KeyChanged of(long revision, KeyState before, KeyState after, boolean rotates) {
             if (after == before) {
                 return new KeyChanged(revision, ClosingReason.KEY_CHANGED);
@@ -45,12 +51,15 @@ public record StaleRequests(Governance governance) {
         }
     }
 
-    /** After a change to keys, which is committed already. An approval is bound to one revision of its key. */
+    /**
+     * Closes the requests for keys that have changed, because an approval is bound to one revision of its key. Call it
+     * after the change has been committed.
+     */
     public void close(UUID token, Map<UUID, KeyChanged> keys) {
         if (keys.isEmpty() || governance.activePolicy(token) == null) {
             return;
         }
-        // Few changes meet a request, and looking takes no lock.
+        // Check in a read transaction first: few changes affect a request, and reading takes no lock.
         if (governance
                 .store()
                 .read(tx -> governance.ledger().read(tx, token).stream()
@@ -80,7 +89,10 @@ public record StaleRequests(Governance governance) {
                 .map(KeyChanged::why);
     }
 
-    /** Closes what earlier attempts of a run have asked of the key for which {@code opened} asks something else. */
+    /**
+     * Closes the requests that earlier attempts of the same CI run have opened for the same account, key and operation
+     * as the new request {@code opened}.
+     */
     void closeEarlierAttempts(StoreWriter tx, GovernanceState state, Request opened, List<AuditEvent.Builder> events) {
         RequestWording.origin(opened).ifPresent(job -> {
             for (RequestRecord open : governance.requestStore().all(tx, state)) {
@@ -99,7 +111,10 @@ public record StaleRequests(Governance governance) {
         });
     }
 
-    /** Notes that another job or attempt has made the same call. The request keeps its votes, and is no longer stale. */
+    /**
+     * Records that another CI job or attempt has repeated the call of an open request. The request keeps its votes, and
+     * no longer counts as left over from an earlier attempt.
+     */
     static void joined(StoreWriter tx, GovernanceState state, Request request, String origin) {
         if (!origin.isEmpty()
                 && lastJob(tx, state, request)

@@ -24,7 +24,10 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
 
-/** The approvals for something that affects the whole store: every token whose policy covers it has to agree, unless it is {@linkplain ErasedTokens erased}. */
+/**
+ * Gets the approvals for an operation on the whole store: a backup, pruning the audit log, or a change of seals. Every
+ * token whose policy covers the operation must approve it, unless the token is {@linkplain ErasedTokens erased}.
+ */
 public final class StorePolicyEnforcer {
     private static final int LONGEST_DESCRIPTION = 400;
 
@@ -42,7 +45,10 @@ public final class StorePolicyEnforcer {
         this.action = action;
     }
 
-    /** Approvers allow an account to make one backup, whatever the tokens hold by then. */
+    /**
+     * Returns the enforcer for a backup. An approval lets one account make one backup, whatever the tokens contain by
+     * then.
+     */
     public static StorePolicyEnforcer toBackup(Governance governance, ErasedTokens erased, AuditLog audit) {
         return new StorePolicyEnforcer(
                 governance,
@@ -55,7 +61,10 @@ public final class StorePolicyEnforcer {
                         CallBytes.digest(new byte[0])));
     }
 
-    /** Approvers allow an account to prune the log once, however long it is by then. */
+    /**
+     * Returns the enforcer for pruning the audit log. An approval lets one account prune it once, however long it is by
+     * then.
+     */
     public static StorePolicyEnforcer toPrune(Governance governance, ErasedTokens erased, AuditLog audit) {
         return new StorePolicyEnforcer(
                 governance,
@@ -68,7 +77,10 @@ public final class StorePolicyEnforcer {
                         CallBytes.digest(new byte[0])));
     }
 
-    /** Approvers allow an account to make exactly the change that these words describe. */
+    /**
+     * Returns the enforcer for a change of seals. An approval lets one account make exactly the change that
+     * {@code change} describes.
+     */
     public static StorePolicyEnforcer toSealChange(
             Governance governance, ErasedTokens erased, AuditLog audit, String change) {
         if (change.length() > LONGEST_DESCRIPTION) {
@@ -86,13 +98,13 @@ public final class StorePolicyEnforcer {
                         CallBytes.digest(change.getBytes(StandardCharsets.UTF_8))));
     }
 
-    /** A token that has a policy, in one transaction. */
+    /** A token with a policy, as one transaction sees it, and the operation that its policy must decide on. */
     private record Governed(GovernanceState state, ActivePolicy activePolicy, GovernedAction governedAction) {}
 
     /**
-     * Opens a request in each token whose policy asks for approval and has none.
+     * Checks that every token allows the operation, and opens a request in each that still needs approval.
      *
-     * @throws HsmException FUNCTION_REJECTED if there is one: it names them all
+     * @throws HsmException FUNCTION_REJECTED if any token has yet to approve; the message names all the requests
      */
     public void require(Requester requester) {
         useReserve();
@@ -109,7 +121,7 @@ public final class StorePolicyEnforcer {
         throwAll(refusals);
     }
 
-    /** Fails with the refusals of several tokens, if there is one. */
+    /** Throws one exception that combines the refusals of several tokens. It does nothing if the list is empty. */
     public static void throwAll(List<HsmException> refusals) {
         if (refusals.size() == 1) {
             throw refusals.get(0);
@@ -134,7 +146,7 @@ public final class StorePolicyEnforcer {
                                 tx, token.state, token.activePolicy, token.governedAction, action.data)));
     }
 
-    /** Pruning and backups have to work on a full disk. */
+    /** Lets pruning and backups use the store's reserve of disk space, because they have to work on a full disk. */
     private void useReserve() {
         switch (action.operation) {
             case PRUNE -> governance.store().useReserve(ReserveUse.PRUNING);
@@ -149,11 +161,11 @@ public final class StorePolicyEnforcer {
     }
 
     /**
-     * Makes the change, spends the approvals and records the action, all or nothing.
+     * Makes the change, spends the approvals and writes the audit records, all in one transaction.
      *
-     * @param about adds to each record what was written
-     * @return the number of the last record, which is the store's
-     * @throws HsmException FUNCTION_REJECTED if an approval is not good any more
+     * @param about adds the details of the change to each audit record
+     * @return the number of the last audit record, which is the one for the store as a whole
+     * @throws HsmException FUNCTION_REJECTED if an approval is no longer valid
      */
     public long record(Requester requester, UnaryOperator<AuditEvent.Builder> about, Consumer<StoreWriter> change) {
         useReserve();
@@ -191,7 +203,10 @@ public final class StorePolicyEnforcer {
         return all;
     }
 
-    /** A backup is recorded in every governed token, and a pruning only in those that approve it. */
+    /**
+     * Whether a token takes part in the operation and gets an audit record of it. Every token with a policy does,
+     * except that pruning involves only those whose policy demands approval for it.
+     */
     private boolean hasSay(ActivePolicy activePolicy) {
         return action.operation != GovernedOperation.PRUNE
                 || activePolicy.policy().administered().contains(GovernedOperation.PRUNE);

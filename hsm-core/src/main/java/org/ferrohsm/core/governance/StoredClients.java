@@ -12,14 +12,20 @@ import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 
-/** Writes and reads the fields of a client's row that say who it is and what it may do. The package {@code access} adds its credentials. */
+/**
+ * Encodes and decodes the fields of a client's row that say who the client is and what it may do. The package
+ * {@code access} adds its credentials.
+ */
 public final class StoredClients {
-    /** Begins the names of the rows. */
+    /** The prefix of the names of clients' rows. */
     public static final String KIND = "client/";
 
     private StoredClients() {}
 
-    /** The requester of a client's calls now. A client that has been removed has no owners. */
+    /**
+     * Returns a client's identity as a requester, with its current owners. A client that has been removed has no
+     * owners.
+     */
     public static RequesterId requester(Governance governance, UUID token, String name) {
         Optional<byte[]> row = new Registry(governance, governance.slots()).read(token, rows -> rows.get(KIND + name));
         return RequesterId.ofClient(
@@ -27,7 +33,7 @@ public final class StoredClients {
                 row.map(RecordFields::parseSealed).map(StoredClients::owners).orElse(List.of()));
     }
 
-    /** Writes the fields 2 to 7, which are the same in every format of the row. */
+    /** Writes fields 2 to 7, which are the same in every format of the row. */
     public static void put(RecordFields fields, Client client) {
         fields.put(2, client.name());
         fields.put(3, String.join(" ", client.owners()));

@@ -10,7 +10,7 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.governance.policy.PolicyReader;
 
-/** Parses the policies in force, and remembers each by its text, because every governed use reads its policy twice. */
+/** Parses stored policies and caches them by their text, because every governed use of a key reads its policy twice. */
 final class StoredPolicies {
     private static final int MOST_REMEMBERED = 32;
     private static final Map<ByteBuffer, PolicyDocument> PARSED = new ConcurrentHashMap<>();

@@ -15,14 +15,14 @@ import org.ferrohsm.store.entry.EntryKind;
 import org.ferrohsm.store.entry.StoreEntry;
 
 /**
- * The plan for setting a token's time back, to which each kind of row that holds a time adds its part. Nothing is written while it is
- * made.
+ * The plan for setting a token's time back. The code for each kind of row that contains a time adds its own
+ * corrections. Nothing is written while the plan is being built.
  */
 public final class TimeCorrection {
-    /** The clocks of a cluster's nodes do not quite agree. */
+    /** The tolerance for differences between the clocks of a cluster's nodes. */
     public static final Duration SKEW = Duration.ofSeconds(5);
 
-    /** What a request's description has room for, beside its own words. */
+    /** The most bytes of a request's description that the list of revived credentials may take. */
     private static final int MOST_REVIVED_BYTES = 20_000;
 
     private final Registry.Rows rows;
@@ -36,7 +36,11 @@ public final class TimeCorrection {
     final List<Governance.Work> writes = new ArrayList<>();
     private int revivedBytes;
 
-    /** @param earliest what the clock showed when approval was asked for */
+    /**
+     * Starts an empty plan.
+     *
+     * @param earliest the clock's time when approval was requested
+     */
     TimeCorrection(Registry.Rows rows, long earliest) {
         this.rows = rows;
         this.earliest = earliest;
@@ -48,25 +52,27 @@ public final class TimeCorrection {
         return rows;
     }
 
-    /** The token's time afterwards. */
+    /** Returns the token's time after the correction. */
     public long now() {
         return now;
     }
 
-    /** By how many milliseconds the token's time goes back. */
+    /** Returns by how many milliseconds the token's time goes back. */
     public long back() {
         return stored - now;
     }
 
-    /** Whether a time that should be past is still to come. */
+    /** Whether a time is in the future after the correction, by more than {@link #SKEW}. */
     public boolean isFuture(long time) {
         return time > now + SKEW.toMillis();
     }
 
     /**
-     * Tells approvers if what ends at this time is valid again.
+     * Checks whether setting the time back makes an expired credential valid again, and if so lists it for approvers.
+     * {@code end} is when it expires.
      *
-     * @return the end that it is to have: the present, if there is no room to tell them
+     * @return the expiry that it must get: {@code end}, or at most the present time if the request has no room left to
+     *     list it
      */
     public long revive(String what, long end) {
         if (end <= earliest || end > stored) {
@@ -82,12 +88,15 @@ public final class TimeCorrection {
         return end;
     }
 
-    /** Tells the officer of a correction. */
+    /** Adds a correction to the report for the officer. */
     public void tell(String words) {
         corrected.add(words);
     }
 
-    /** Tells the officer of what has a wrong time that cannot be corrected here, and what to do. */
+    /**
+     * Adds to the officer's report something whose time is wrong and cannot be corrected here. {@code words} also say
+     * what to do about it.
+     */
     public void leave(String words) {
         remaining.add(words);
     }
@@ -96,7 +105,7 @@ public final class TimeCorrection {
         writes.add(work);
     }
 
-    /** Stores a row of the {@link Registry}. */
+    /** Plans to store a row of the {@link Registry}. */
     public void put(Registry.Change change) {
         write(tx -> {
             Registry.write(tx, rows, change);
@@ -104,7 +113,10 @@ public final class TimeCorrection {
         });
     }
 
-    /** Changes each row of a kind whose id begins with {@code prefix}, and returns how many that makes different. */
+    /**
+     * Plans to apply {@code change} to each row of a kind whose id begins with {@code prefix}. Returns how many rows it
+     * alters.
+     */
     int rewrite(EntryKind kind, String prefix, UnaryOperator<byte[]> change) {
         int before = writes.size();
         GovernanceState state = rows.state();
@@ -124,12 +136,12 @@ public final class TimeCorrection {
         return writes.size() - before;
     }
 
-    /** Changes each of the {@link PersonRows} of one kind. */
+    /** Plans to apply {@code change} to each of the {@link PersonRows} of one kind. */
     public void rewritePersonRows(String kind, UnaryOperator<byte[]> change) {
         rewrite(EntryKind.PERSON_ROW, kind, change);
     }
 
-    /** For example {@code 2027-03-01T09:30:00Z}. */
+    /** Formats a time in whole seconds, such as {@code 2027-03-01T09:30:00Z}. */
     public static String time(long millis) {
         return Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS).toString();
     }

@@ -24,8 +24,9 @@ import org.ferrohsm.core.token.TokenKeys;
 import org.ferrohsm.store.api.StoreWriter;
 
 /**
- * Sets a token's time back to the clock's, after a wrong clock has put it ahead (ADR 99). Under any policy, the administration
- * decides, and its approval fits only the credentials that the request lists.
+ * Sets a token's time back to the machine's clock, after a wrong clock has moved it ahead (ADR 99). Under any policy
+ * this needs the administration quorum. Expired credentials can become valid again, and the approval covers only those
+ * that the request lists.
  */
 public record TimeReset(Governance governance) {
     public static final String ADVICE = "check the clock, and once it is right, run `ferrohsm token reset-time`";
@@ -36,17 +37,20 @@ public record TimeReset(Governance governance) {
     /** How far an approver's clock may be ahead of this machine's. */
     private static final Duration VOTE_TOLERANCE = Duration.ofMinutes(10);
 
-    /** Says that a token's time is so many milliseconds ahead. */
+    /** Returns a message that says how far the token's time is ahead of the clock. {@code ahead} is in milliseconds. */
     public static String difference(long ahead) {
         return "the token's time is " + span(ahead) + " ahead of this machine's clock";
     }
 
-    /** Like {@link #difference}, with what to do. */
+    /** Returns the message of {@link #difference}, followed by advice on what to do. */
     public static String warning(long ahead) {
         return difference(ahead) + ": " + ADVICE;
     }
 
-    /** Like {@link #warning}, as the end of a refusal that the token's time may have caused; empty unless that is ahead. */
+    /**
+     * Returns the {@link #warning} as a suffix for a refusal that the token's time may have caused. It is empty unless
+     * that time is ahead of the clock.
+     */
     public static String note(long ahead) {
         return ahead > TimeCorrection.SKEW.toMillis() ? "; " + warning(ahead) : "";
     }
@@ -62,7 +66,7 @@ public record TimeReset(Governance governance) {
         return span.toSeconds() >= 120 ? span.plusSeconds(30).toMinutes() + " minutes" : span.toSeconds() + " s";
     }
 
-    /** By how many milliseconds a token's time is ahead of the clock. */
+    /** Returns by how many milliseconds a token's time is ahead of the clock. */
     public long ahead(UUID token) {
         return governance
                 .store()
@@ -73,9 +77,10 @@ public record TimeReset(Governance governance) {
     private record Outcome(TimeReport report, Optional<HsmException> refusal) {}
 
     /**
-     * Sets it back, together with what {@code parts} correct. Throws FUNCTION_REJECTED until it is approved.
+     * Sets the token's time back, together with the corrections that {@code parts} adds to the plan. Throws
+     * FUNCTION_REJECTED until it is approved.
      *
-     * @param isDryRun whether it only says what it would do
+     * @param isDryRun whether to only report what would be done
      */
     public TimeReport run(TokenKeys keys, Requester requester, boolean isDryRun, Consumer<TimeCorrection> parts) {
         Outcome outcome = governance.store().write(tx -> {
@@ -92,7 +97,7 @@ public record TimeReset(Governance governance) {
         return outcome.report;
     }
 
-    /** One transaction's plan, and the open request that it repeats, if any. */
+    /** The plan of one transaction, with the open request from an earlier run if there is one. */
     private final class Attempt {
         private final GovernanceState state;
         private final Requester requester;
@@ -107,7 +112,8 @@ public record TimeReset(Governance governance) {
             open = governance.requestStore().all(rows.tx(), state).stream()
                     .filter(record -> record.request().subject().operation() != GovernedOperation.REVIEW)
                     .toList();
-            // A clock that has gone back since would revive more than the approvers saw, so it needs a new request.
+            // Reuse the earlier request, unless the clock has gone back since: that would revive more than the
+            // approvers saw.
             earlier = open.stream()
                     .filter(record -> record.request().subject().operation() == GovernedOperation.TIME
                             && record.request().subject().requester().equals(requester.id())
@@ -160,7 +166,10 @@ public record TimeReset(Governance governance) {
             return governance.perform(tx, state, policy.get(), action, data, writer -> write(writer, action));
         }
 
-        /** Each vote is signed with the time of its approver's machine, which whoever sets this clock cannot choose. */
+        /**
+         * Refuses an approved reset if this machine's clock is well behind the time of a vote. Each vote is signed with
+         * the time of its approver's machine, which whoever sets this machine's clock cannot choose.
+         */
         private void requireClockOfApprovers(RequestRecord record) {
             record.votes().forEach((approver, vote) -> {
                 if (record.state() == RequestState.APPROVED && vote.time() > plan.now() + VOTE_TOLERANCE.toMillis()) {
@@ -182,7 +191,8 @@ public record TimeReset(Governance governance) {
             plan.revived.forEach(
                     each -> events.add(action.event(AuditAction.CLIENT_CHANGE).detail("change", "revive " + each)));
             plan.writes.forEach(work -> events.addAll(work.run(tx)));
-            // Read again, since the approval of this has just been spent. Overdue ones would be good again.
+            // Read the requests again, because this reset's approval has just been spent. Close overdue ones too, which
+            // would otherwise become valid again.
             for (RequestRecord record : governance.requestStore().all(tx, state)) {
                 if (record.request().subject().operation() != GovernedOperation.REVIEW) {
                     governance.requestStore().end(tx, state, record, RequestState.Event.SUPERSESSION, WHY, events);
@@ -195,7 +205,10 @@ public record TimeReset(Governance governance) {
         }
     }
 
-    /** The description is signed with the request, and is the only place for this time. */
+    /**
+     * Parses from a request's description the clock's time when the request was opened. The time is stored nowhere
+     * else, and the votes cover the description.
+     */
     private static long askedAt(RequestRecord record) {
         String rest = Objects.requireNonNull(record.request().description()).substring(ASKED.length());
         return Instant.parse(rest.substring(0, rest.indexOf(' '))).toEpochMilli();

@@ -16,14 +16,16 @@ import org.ferrohsm.core.token.TokenDescription;
 import org.ferrohsm.store.api.StoreWriter;
 
 /**
- * Removes a token from the store. An erased token keeps its policy, its protected names, its identities and its say in the store's
- * seals. A removed one takes them along, so its administration quorum always decides, even if the policy leaves erasing free (ADR 86).
+ * Deletes a token from the store. A token that is only erased keeps its policy, its protected names, its identities and
+ * its say in the store's seals. Deleting it removes those too, so it always needs the administration quorum, even if
+ * the policy allows erasing without approval (ADR 86).
  */
 public record TokenRemoval(Governance governance) {
     /**
-     * Spends the approval, removes the token and records that, in one transaction.
+     * Spends the approval, deletes the token and records that, in one transaction.
      *
-     * @throws HsmException FUNCTION_REJECTED while a request waits; USER_NOT_LOGGED_IN if the token has been initialised again
+     * @throws HsmException FUNCTION_REJECTED until the request is approved; USER_NOT_LOGGED_IN if the token has been
+     *     initialised again
      */
     public void remove(TokenDescription token, Requester requester) {
         Optional<HsmException> refusal = governance.store().write(tx -> {
@@ -39,7 +41,7 @@ public record TokenRemoval(Governance governance) {
         }
     }
 
-    /** Removes a token that has neither objects nor governance, and returns whether it was such. */
+    /** Deletes a token if it has neither objects nor governance data, and returns whether it did. */
     public boolean removeIfEmpty(TokenDescription token, Requester requester) {
         return governance.store().write(tx -> {
             governance.slots().requireSame(tx, token.id(), token.initialisation());
@@ -52,7 +54,10 @@ public record TokenRemoval(Governance governance) {
         });
     }
 
-    /** Removes a token without its quorum, from a copy of a store whose other copy keeps it. */
+    /**
+     * Deletes a token without asking its quorum. Use it only on a copy of a store, while the other copy keeps the
+     * token.
+     */
     public void removeFromCopy(UUID id, int slot, String label, Requester requester) {
         TokenDescription token = new TokenDescription(id, slot, label, new Initialisation(Profile.COMPAT, 0));
         governance.store().write(tx -> {
@@ -63,7 +68,8 @@ public record TokenRemoval(Governance governance) {
 
     private void erase(StoreWriter tx, TokenDescription token, Requester requester) {
         governance.slots().remove(tx, token);
-        // Spending an approval records the token's state, so only this last record tells verifiers that it has none.
+        // This record must come last. Spending an approval records the token's state, and only this record tells
+        // verifiers that the token no longer has one.
         governance
                 .audit()
                 .append(
@@ -91,7 +97,8 @@ public record TokenRemoval(Governance governance) {
     }
 
     private static GovernedAction action(TokenDescription token, Requester requester, ActivePolicy policy) {
-        // No policy can leave STATE free, and the approvers of release 1.0.0 know its name.
+        // Ask as STATE if the policy leaves INITIALISE free. STATE always needs the quorum, and approvers with release
+        // 1.0.0 know its name.
         GovernedOperation operation = policy.policy().administered().contains(GovernedOperation.INITIALISE)
                 ? GovernedOperation.INITIALISE
                 : GovernedOperation.STATE;
