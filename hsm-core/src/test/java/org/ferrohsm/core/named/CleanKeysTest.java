@@ -88,6 +88,18 @@ class CleanKeysTest {
     }
 
     @Test
+    void a_copy_may_not_escape_a_rule_that_only_limits_the_formats() {
+        String policy = POLICY.replace("\"rules\": [", """
+                "rules": [{"name": "framed", "keys": {"labels": ["release"]}, "operations": ["sign"], "formats": ["x509"]},
+                """);
+        copy(governed.key(user, "release", ""), "spare");
+        approved(() -> tag("release"));
+        approved(() -> tag("spare"));
+        assertUnclean("rule \"framed\"", () -> governed.governance().apply(officer, bytes(policy)));
+        approved(this::applyPolicy);
+    }
+
+    @Test
     void an_approved_policy_is_refused_if_something_was_planted_during_the_vote() {
         governed.key(user, "prod-1", "");
         governed.approve(refused(this::applyPolicy), governed.olga);

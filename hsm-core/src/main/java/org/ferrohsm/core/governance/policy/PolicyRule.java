@@ -80,16 +80,14 @@ public record PolicyRule(
         return possibleApprovals().anyMatch(ApprovalTerms::keepsSignature);
     }
 
-    /**
-     * Whether the rule can refuse, count or delay an operation other than the destruction of its keys. Its
-     * {@code formats} are not considered.
-     */
+    /** Whether the rule can refuse, count or delay an operation other than the destruction of its keys. */
     boolean restrictsUse() {
         return !operations.equals(Set.of(GovernedOperation.DESTROY))
                 && (deny
                         || approval != null
                         || module != null
-                        || !Stream.of(mechanisms, accounts, times, limits).allMatch(Collection::isEmpty));
+                        || !Stream.of(mechanisms, formats, accounts, times, limits)
+                                .allMatch(Collection::isEmpty));
     }
 
     public boolean covers(GovernedOperation operation, KeyFacts key) {
