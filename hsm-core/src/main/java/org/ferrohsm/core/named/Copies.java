@@ -83,10 +83,10 @@ final class Copies {
     }
 
     private static HsmException refusal(List<HsmObject> copies) {
-        return Fault.ACTION_PROHIBITED.because("retiring the key would also retire its "
+        return Fault.ACTION_PROHIBITED.because("changing the key's state would also change that of its "
                 + (copies.size() == 1 ? "copy " : "copies ")
                 + copies.stream().limit(MOST_NAMED).map(KeyWording::quoted).collect(Collectors.joining(", "))
                 + (copies.size() > MOST_NAMED ? " and " + (copies.size() - MOST_NAMED) + " more" : "")
-                + ": destroy those, or use `ferrohsm key rotate`");
+                + ": destroy those, or make the change with the command `ferrohsm key`");
     }
 }
