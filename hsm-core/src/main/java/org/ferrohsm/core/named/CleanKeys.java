@@ -136,9 +136,10 @@ public final class CleanKeys {
     }
 
     /**
-     * Refuses a change under the policy in force if it would bring a key that is not clean under a protecting rule. A
-     * change of such a key's tags makes it read every object. Otherwise it reads them all only for a new name, if the
-     * token is small or the name has an unusual spelling.
+     * Refuses a change of keys if a key would become protected by the current policy although it is not clean.
+     *
+     * <p>If the change gives such a key other tags, this method reads every object of the token. Otherwise it normally
+     * reads only the objects with related labels and CKA_IDs.
      *
      * @return a test of whether the keys are still clean, for the transaction to run
      */

@@ -57,7 +57,10 @@ final class Restrictions {
                 .build();
     }
 
-    /** Returns the attributes that restrict a key, together with those of {@link #identity}. */
+    /**
+     * Returns the attributes that limit how a key can be used, which are those in {@link #PERMITS}, {@link #DEMANDS}
+     * and {@link #LIMITS}, together with those that {@link #identity} returns.
+     */
     static AttributeSet of(AttributeSet key) {
         return some(key, Stream.of(PERMITS, DEMANDS, LIMITS).flatMap(List::stream))
                 .putAll(identity(key))

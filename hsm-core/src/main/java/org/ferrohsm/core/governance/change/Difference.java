@@ -35,7 +35,7 @@ public final class Difference {
     private static final Pattern PLAIN = Pattern.compile("[!-~&&[^,;\"]]+");
     private static final int DIGITS_SHOWN = 32;
 
-    /** What happens to an item. */
+    /** The marker at the start of a line of the diff, which says whether an item is added, removed or changed. */
     public enum Sign {
         ADDED("+"),
         REMOVED("-"),

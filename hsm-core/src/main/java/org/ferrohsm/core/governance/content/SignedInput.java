@@ -127,7 +127,10 @@ public final class SignedInput {
         return found.size() == 1 ? Optional.of(HexFormat.of().parseHex(found.get(0))) : Optional.empty();
     }
 
-    /** Returns the whole input if it may be DER and nothing about its signature is unusual. */
+    /**
+     * Returns the data to be signed if they could be a DER structure, such as a certificate. The result is empty for
+     * other data, and if {@link #oddity} has a warning about this call.
+     */
     public Optional<byte[]> ordinaryDer() {
         return der == null || oddity().isPresent() ? Optional.empty() : Optional.of(der.toByteArray());
     }

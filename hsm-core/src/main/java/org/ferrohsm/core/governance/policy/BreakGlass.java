@@ -5,7 +5,7 @@ package org.ferrohsm.core.governance.policy;
 import java.time.Duration;
 
 /**
- * The terms for approval in an emergency. Once a request has waited long enough for its regular approvers to deny it,
+ * The terms for approval in an emergency. Once a request has waited long enough for its regular approvers to notice it,
  * other people, usually fewer, may approve it. The regular approvers then review each such use.
  *
  * @param quorum who must approve in an emergency

@@ -6,7 +6,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ferrohsm.core.ck.Ckm;
 
-/** The input that a mechanism needs for its signature to cover exactly one whole message. */
+/**
+ * What a caller passes to a PKCS#11 signing mechanism in order to sign a message: the message itself, or a hash of it.
+ * Approvers need to know that to compare a request with their copy of a file.
+ */
 public enum SigningInput {
     /** The message itself. */
     MESSAGE("CKM_(SHA(3_)?[0-9]{3}_RSA_PKCS(_PSS)?|(EC)?DSA_SHA(3_)?[0-9]{3}|EDDSA|(ML|SLH)_DSA"
