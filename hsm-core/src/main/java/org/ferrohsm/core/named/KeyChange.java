@@ -46,7 +46,12 @@ import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
-/** The rows of one change. They are prepared without a lock, and written together only if nothing that was read has changed. */
+/**
+ * Collects the inserts, updates and deletions of one change to a named key, and writes them with their audit records.
+ *
+ * <p>It uses optimistic locking: the change is planned without a lock, and its rows are written in one transaction only
+ * if nothing that it has read has changed. A {@linkplain #isStaged staged} change needs a second transaction.
+ */
 public final class KeyChange implements AutoCloseable {
     private record Read(HsmObject object, KeyStatus status) {}
 
@@ -66,7 +71,7 @@ public final class KeyChange implements AutoCloseable {
     private final List<Insert> inserted = new ArrayList<>();
     private final List<Function<StoreWriter, AuditEvent.Builder>> writes = new ArrayList<>();
 
-    /** The writes that wait until a place of {@code backup.to} has the new version. */
+    /** The writes that a staged change postpones until a backup place has the new version. */
     private final List<Function<StoreWriter, AuditEvent.Builder>> deferred = new ArrayList<>();
 
     private final List<Consumer<StoreWriter>> unrecorded = new ArrayList<>();
@@ -83,17 +88,23 @@ public final class KeyChange implements AutoCloseable {
                 .map(each -> each.policy().version());
     }
 
-    /** Makes the change depend on lookups. Of two answers to one question, the first counts. */
+    /**
+     * Makes the change depend on the results of lookups, so that it conflicts if one of them returns other rows at
+     * commit time. If the same lookup is added twice, the first result is kept.
+     */
     void dependOn(Map<Template, List<ObjectPosition>> lookups) {
         lookups.forEach(answers::putIfAbsent);
     }
 
-    /** Makes the change depend on something else that was read. */
+    /** Makes the change depend on a condition, so that it conflicts unless the condition holds at commit time. */
     void dependOn(Predicate<StoreReader> condition) {
         conditions.add(condition);
     }
 
-    /** The status of a key's value, on which the change then depends. */
+    /**
+     * Returns the status of a key's value, which the key shares with its copies. The change then depends on that status
+     * and on the key's row.
+     */
     KeyStatus status(HsmObject key) {
         return read.computeIfAbsent(
                         key.id(),
@@ -102,7 +113,7 @@ public final class KeyChange implements AutoCloseable {
                 .status;
     }
 
-    /** The state that the key had before the change. */
+    /** Returns the state that a key has before the change. */
     KeyState state(HsmObject key) {
         return state(key, key.attributes());
     }
@@ -113,7 +124,7 @@ public final class KeyChange implements AutoCloseable {
         return StateRules.withDates(status.state(), access.rules(), attributes, named.clock());
     }
 
-    /** The attributes that an object will have. */
+    /** Returns the attributes that an object will have after the change. */
     AttributeSet after(HsmObject object) {
         return updated.getOrDefault(object.id(), object.attributes());
     }
@@ -127,7 +138,10 @@ public final class KeyChange implements AutoCloseable {
         update(object, after(object).toBuilder().put(attribute, value).build());
     }
 
-    /** Gives a key another state, from {@code time} on unless its present state is newer. */
+    /**
+     * Plans a change of a key's state. The new state is dated {@code time}, or just after the present state if that is
+     * dated later. A KMIP key that is resumed returns to the state that it had when it was suspended.
+     */
     void move(HsmObject key, KeyState state, long time) {
         KeyStatus before = status(key);
         KeyState next = before.state() == KeyState.SUSPENDED && state == KeyState.ACTIVE
@@ -148,12 +162,12 @@ public final class KeyChange implements AutoCloseable {
         return deleted.contains(object.id());
     }
 
-    /** The objects that it removes, as they were. */
+    /** Returns the objects that the change deletes, as they are before the change. */
     List<HsmObject> deleted() {
         return deleted.stream().map(this::before).toList();
     }
 
-    /** The objects that it changes and keeps, as they were. */
+    /** Returns the objects that the change updates and does not delete, as they are before the change. */
     List<HsmObject> updated() {
         return updated.keySet().stream()
                 .filter(id -> !deleted.contains(id))
@@ -165,7 +179,7 @@ public final class KeyChange implements AutoCloseable {
         return inserted.stream().flatMap(insert -> insert.objects.stream()).toList();
     }
 
-    /** The new objects whose values come from outside the change. */
+    /** Returns the new objects that the change has not generated itself, such as imported keys. */
     List<HsmObject> arriving() {
         return inserted.stream()
                 .filter(insert -> !insert.event.build().is(AuditAction.KEY_GENERATE))
@@ -173,25 +187,28 @@ public final class KeyChange implements AutoCloseable {
                 .toList();
     }
 
-    /** Closes a new object with the change, whether or not it is stored. */
+    /** Takes ownership of an object and returns it. {@link #close} closes it, whether or not it has been stored. */
     HsmObject own(HsmObject object) {
         owned.add(object);
         return object;
     }
 
-    /** Stores new objects with one record about the last of them, which the caller can add to. */
+    /**
+     * Plans to store new objects, with a single audit record that names the last of them. Returns that record, so that
+     * the caller can add details.
+     */
     AuditEvent.Builder insert(AuditAction action, List<HsmObject> objects) {
         AuditEvent.Builder event = event(action, objects.get(objects.size() - 1));
         inserted.add(new Insert(event, objects));
         return event;
     }
 
-    /** Also writes something that needs no record, such as an index. */
+    /** Adds a write that needs no audit record, such as the update of an index. */
     void alsoWrite(Consumer<StoreWriter> write) {
         unrecorded.add(write);
     }
 
-    /** Takes the object over. */
+    /** Plans to replace an object's row with one whose index columns are repaired. It takes ownership of the object. */
     void reindex(HsmObject object, ObjectRow repaired) {
         status(own(object));
         AuditEvent.Builder event = event(AuditAction.OBJECT_CHANGE, object).detail("repaired", "index");
@@ -201,7 +218,12 @@ public final class KeyChange implements AutoCloseable {
         });
     }
 
-    /** Ends the planning. {@code text} goes into every record. */
+    /**
+     * Ends the planning, and prepares the writes. The change becomes {@linkplain #isStaged staged} if it adds a private
+     * or secret key, also updates or deletes objects, and new keys have to wait for a backup place.
+     *
+     * @param text the description of the change, for the audit record of each insert, update and deletion
+     */
     void finish(String text) {
         staged = inserted().stream()
                 .filter(HsmObject::holdsSecret)
@@ -210,7 +232,10 @@ public final class KeyChange implements AutoCloseable {
         prepareWrites(text);
     }
 
-    /** Like {@link #finish}, for keys that a backup has already, which need not be saved before they take their name. */
+    /**
+     * Ends the planning of a recovery. Unlike {@link #finish}, it never stages the change: recovered keys are already
+     * in a backup, so they can get their name at once.
+     */
     void finishRecovery(String text) {
         prepareWrites(text);
     }
@@ -234,6 +259,10 @@ public final class KeyChange implements AutoCloseable {
         deleted.forEach(id -> addDelete(before(id), text));
     }
 
+    /**
+     * Returns a new object in the form in which it is first stored. If a staged change gives it a temporary label, this
+     * also plans the deferred write that gives it its final label.
+     */
     private HsmObject firstForm(HsmObject object, String text) {
         HsmObject first =
                 staged.map(version -> AddedKeys.staged(object, version)).orElse(object);
@@ -289,22 +318,29 @@ public final class KeyChange implements AutoCloseable {
             event.detail("label", Version.labelOf(object));
         }
         if (!object.holdsSecret()) {
-            // Otherwise the records of a key's parts could not be told apart.
+            // Record the class, because a key's public key and certificate can have the same label.
             event.detail("class", Cko.name(object.objectClass()));
         }
         return reason.isEmpty() ? event : event.detail("reason", reason);
     }
 
-    /** Whether both changes depend on one object, so that they cannot share a transaction. */
+    /** Returns whether the two changes depend on a common object, in which case they cannot share a transaction. */
     public boolean overlaps(KeyChange other) {
         return !Collections.disjoint(read.keySet(), other.read.keySet());
     }
 
-    /** Invariant 5: whether everything that the change depends on is still as it was read. */
+    /**
+     * Returns whether everything that the change depends on is still as it was read. This is the check of invariant 5,
+     * "all or nothing".
+     */
     public boolean isCurrent(StoreReader tx) {
         return conditions.stream().allMatch(condition -> condition.test(tx)) && isAsRead(tx, Set.of());
     }
 
+    /**
+     * Returns whether the lookups and the objects that were read are unchanged, apart from the objects in
+     * {@code added}.
+     */
     private boolean isAsRead(StoreReader tx, Set<UUID> added) {
         TokenKeys keys = access.keys();
         return answers.entrySet().stream()
@@ -321,13 +357,19 @@ public final class KeyChange implements AutoCloseable {
                                         .equals(each.status));
     }
 
-    /** Writes the rows, and returns their audit records. */
+    /**
+     * Writes the rows, and returns their audit records. The caller must have checked {@link #isCurrent} in the same
+     * transaction.
+     */
     public List<AuditEvent.Builder> write(StoreWriter tx) {
         unrecorded.forEach(write -> write.accept(tx));
         return writes.stream().map(write -> write.apply(tx)).toList();
     }
 
-    /** Writes the rows, or fails with a conflict if something that was read has changed. */
+    /**
+     * Returns the work for a transaction that writes the rows. That work fails with a conflict if something that the
+     * change has read has changed.
+     */
     public Governance.Work work() {
         return tx -> {
             if (!isCurrent(tx)) {
@@ -341,19 +383,30 @@ public final class KeyChange implements AutoCloseable {
         return inserted().stream().anyMatch(HsmObject::isKey);
     }
 
-    /** Whether {@link #write} only stores the new version, and leaves the rest to {@link #complete}. */
+    /**
+     * Returns whether the change is staged, which means written in two transactions. {@link #write} then only stores
+     * the new objects, with the temporary label {@code NAME@N}. {@link #complete} does the rest once a backup place has
+     * the new version.
+     */
     boolean isStaged() {
         return staged.isPresent();
     }
 
-    /** To be called once the change is committed and its keys are saved. */
+    /**
+     * Performs the deferred writes of a staged change, and closes the requests that the change has made obsolete. Call
+     * it after the change has been committed and its keys have been saved.
+     */
     void complete() {
         staged.ifPresent(version -> named.governance().performUngoverned(tx -> writeDeferred(tx, version)));
         committed = true;
         closeRequests();
     }
 
-    /** The approval was spent when the version was stored, so it still covers this only if nothing has changed since. */
+    /**
+     * Performs the deferred writes, and returns their audit records. It fails if the objects or the policy have changed
+     * in the meantime: any approval was spent when the new version was stored, and covers these writes only if nothing
+     * has changed since.
+     */
     private List<AuditEvent.Builder> writeDeferred(StoreWriter tx, HsmObject version) {
         Set<UUID> added = inserted().stream().map(HsmObject::id).collect(Collectors.toSet());
         if (!isAsRead(tx, added)
@@ -375,7 +428,7 @@ public final class KeyChange implements AutoCloseable {
                 .toList();
     }
 
-    /** Closes the requests for the keys as they were. */
+    /** Closes the open requests that refer to the updated or deleted keys as they were before the change. */
     private void closeRequests() {
         Map<UUID, KeyChanged> keys = new HashMap<>();
         boolean rotates = inserted().stream().anyMatch(HsmObject::holdsSecret);
@@ -390,7 +443,8 @@ public final class KeyChange implements AutoCloseable {
         try {
             new StaleRequests(named.governance()).close(access.token(), keys);
         } catch (HsmException e) {
-            // The change is made, and must not be reported as failed. The requests cannot be used, and will expire.
+            // The change is committed, so it must not be reported as failed. The requests that stay open cannot be
+            // used, and will expire.
         }
     }
 

@@ -28,26 +28,40 @@ import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.VersionId;
 
-/** The names and CKA_IDs that a policy protects at one moment, and whether an object belongs under them. */
+/**
+ * Finds the names and CKA_IDs that a policy protects, and decides whether an object may have one of them. An instance
+ * answers for one transaction.
+ *
+ * <p>Each method whose name begins with {@code to} returns the objection to an object's label or CKA_ID, or empty if
+ * there is none.
+ */
 final class Reservations {
     /**
-     * A protected name.
+     * A name that the policy protects.
      *
-     * @param tags those of its newest protected version, present or gone
-     * @param highest the highest number of a version that is gone
-     * @param isCertain false if a private key has the name, and only a login would show whether it is protected
-     * @param client the KMIP client that has created that version, or empty
-     * @param isHeld whether that client could fetch it
+     * @param tags the tags of the name's newest protected version, even if that version no longer exists
+     * @param highest the highest number among the name's versions that no longer exist
+     * @param isCertain false if a private object has the name, and only a login would show whether it is protected
+     * @param client the KMIP client that created the newest protected version, or empty
+     * @param isHeld whether that version is a held key, which that client may fetch
      */
     record Reservation(String name, Set<String> tags, long highest, boolean isCertain, String client, boolean isHeld) {
 
-        /** Whether a KMIP client gains nothing by giving this key the name: the last one was its own, and no better hidden from it. */
+        /**
+         * Returns whether a KMIP client would gain nothing by giving the name to this new key. That is so if the name's
+         * last key belonged to the same client, and the new key is a held key only if the last one was too.
+         */
         boolean isReusableFor(AttributeSet key) {
             return KmipKey.is(key) && client.equals(KmipKey.client(key)) && (isHeld || !KmipKey.isHeld(key));
         }
     }
 
-    /** Why an object does not belong where it is. Unless it is certain, a login may show that it does. */
+    /**
+     * The reason why an object may not have a label or a CKA_ID.
+     *
+     * @param isCertain false if the reason depends on private objects that cannot be read without a login, so that a
+     *     login may remove the objection
+     */
     record Objection(String text, boolean isCertain) {}
 
     private final Holders.Finder finder;
@@ -60,7 +74,10 @@ final class Reservations {
         this.policy = policy;
     }
 
-    /** Empty unless the policy protects exactly this name. */
+    /**
+     * Returns the reservation of exactly this name, or empty if the policy does not protect it. {@link #covering} also
+     * considers other spellings.
+     */
     Optional<Reservation> of(String name) {
         if (name.isEmpty()) {
             return Optional.empty();
@@ -100,12 +117,15 @@ final class Reservations {
                 : Optional.empty();
     }
 
-    /** Whether a salvage has left out a key with this name, which some tags would have protected. */
+    /**
+     * Returns whether a salvage has left out a key with this name that the policy may have protected. The lost key's
+     * tags are unknown, so it is assumed to have had all of the policy's tags.
+     */
     private boolean wasLost(String name) {
         return lostRows(name).anyMatch(row -> record(By.LOST_ROW, row).isPresent());
     }
 
-    /** The subjects of such records. */
+    /** Returns the subjects of the {@code LOST_ROW} key records that {@link #wasLost} looks up for this name. */
     Stream<byte[]> lostRows(String name) {
         return Stream.of(Cko.CKO_PRIVATE_KEY, Cko.CKO_SECRET_KEY)
                 .filter(objectClass -> policy.administersEverything()
@@ -113,14 +133,17 @@ final class Reservations {
                 .flatMap(objectClass -> KeyRecords.lostRows(finder.keys(), objectClass, name).stream());
     }
 
-    /** The protected name that a lookup would find this label under. */
+    /**
+     * Returns the reservation of a name that this label can be taken for, such as {@code NAME} for the label
+     * {@code NAME@2}. Among several, it returns the closest one that is certain.
+     */
     Optional<Reservation> covering(String label) {
         return Spellings.namesOf(label).stream()
                 .flatMap(name -> of(name).stream())
                 .reduce((nearer, further) -> nearer.isCertain ? nearer : further);
     }
 
-    /** Whether the token has a protected version with this name. */
+    /** Returns whether the token currently has a protected version with this name. */
     boolean isInUse(String name) {
         return versions(name).named(name).anyMatch(key -> protects(key.attributes()));
     }
@@ -130,9 +153,10 @@ final class Reservations {
     }
 
     /**
-     * Why an object cannot get its label. For a private or secret key, that includes being a new version.
+     * Returns why an object may not get its label. Under a protected name, it objects to every private or secret key,
+     * even to a new version of that name's key.
      *
-     * @param leaves says which stored objects give up their label in the same change
+     * @param leaves tests whether a stored object gives up its label in the same change
      */
     Optional<Objection> toNewLabel(HsmObject object, Predicate<HsmObject> leaves) {
         return covering(Spellings.of(object)).flatMap(reserved -> {
@@ -166,7 +190,13 @@ final class Reservations {
         });
     }
 
-    /** A second public key makes the name ambiguous. A second certificate replaces the first, without the approval to destroy that. */
+    /**
+     * Returns whether a new public key or certificate would displace a stored one for the same key, in a way that the
+     * policy forbids. A second public key makes the name ambiguous. A second certificate in effect replaces the first,
+     * and so avoids the rule for destroying it.
+     *
+     * @param place the label or the CKA_ID to search for
+     */
     private boolean hidesAnother(HsmObject part, Template place, boolean isCertain, Predicate<HsmObject> leaves) {
         return finder.find(List.of(part.objectClass()), place).objects().stream()
                 .filter(other -> !other.id().equals(part.id()) && !Version.isHidden(other) && !leaves.test(other))
@@ -176,7 +206,10 @@ final class Reservations {
                         : policy.covers(GovernedOperation.DESTROY, GovernedAction.facts(other)));
     }
 
-    /** Without a login, the key's public half speaks for it. */
+    /**
+     * Returns whether a public key or certificate belongs to the protected key. If the private key cannot be read
+     * without a login, it is compared with that key's stored public key instead.
+     */
     private boolean isOwn(HsmObject part, Reservation reserved, Holders keys) {
         return (keys.hasUnread() ? publicKeys(part, reserved).stream() : keys.named(reserved.name))
                 .anyMatch(key -> fits(part, key));
@@ -188,7 +221,10 @@ final class Reservations {
                 .toList();
     }
 
-    /** Why a stored object is no answer to a lookup of its label. Earlier releases let such objects in, and some precede the policy. */
+    /**
+     * Returns why a stored object does not belong under its label, so that a lookup of the label must not use it. Such
+     * objects exist because earlier releases accepted them, or because they are older than the policy.
+     */
     Optional<String> toStoredLabel(HsmObject object) {
         String label = Spellings.of(object);
         return Spellings.namesOf(label).stream()
@@ -211,7 +247,8 @@ final class Reservations {
             return false;
         }
         if (!keys.hasUnread()) {
-            // A version that is gone may have left it behind.
+            // Accept a part that has the name if no key has its label: a version that no longer exists may have left it
+            // behind.
             return reserved.isCertain && !(hasName && keys.objects().isEmpty());
         }
         boolean isPlain = Version.labelOf(object).equals(reserved.name);
@@ -223,14 +260,19 @@ final class Reservations {
                                 .isEmpty());
     }
 
-    /** Why an object cannot get its CKA_ID. A key's newest public key and certificate count, whatever their labels. */
+    /**
+     * Returns why an object may not get its CKA_ID. Besides the check of {@link #toId}, it objects to a second public
+     * key or certificate for a protected key. That object would displace the first one, because the newest one with the
+     * key's CKA_ID is used, whatever its label.
+     */
     Optional<Objection> toNewId(HsmObject object, Predicate<HsmObject> leaves) {
         Optional<Objection> foreign = toId(object);
         if (foreign.isPresent() || object.holdsSecret() || (object.isKey() && !policy.locksParts())) {
             return foreign;
         }
         Holders keys = sameId(object);
-        // Beside a key with its label, it is that key's alone, and the rule for labels applies.
+        // If a key with this CKA_ID also has the object's label, the object belongs to that key alone, and toNewLabel
+        // decides.
         boolean isBesideKey =
                 keys.objects().stream().anyMatch(key -> Version.labelOf(key).equals(Version.labelOf(object)));
         return ifProtected(
@@ -243,8 +285,11 @@ final class Reservations {
     }
 
     /**
-     * Why an object cannot give up its CKA_ID, which holds a version's number and ties its parts to it. Programs can still give a
-     * new key its first one, end a clash, and make a change that the administration decides on.
+     * Returns why an object may not change its CKA_ID. The CKA_ID of a protected key is fixed, because it contains the
+     * version's number and ties the parts to the version.
+     *
+     * <p>There are three exceptions. A program may give a key its first CKA_ID, may change a CKA_ID that belongs to
+     * another key, and may make a change that the administration has to approve.
      */
     Optional<Objection> toOtherId(HsmObject before, AttributeSet after) {
         if (before.isKey() && policy.administersUsesOf(GovernedAction.facts(before))) {
@@ -259,7 +304,10 @@ final class Reservations {
                 .filter(objection -> !isFirst && toId(before).isEmpty());
     }
 
-    /** Its "label" or "CKA_ID", if this is a protected key that a lookup of that does not get to. */
+    /**
+     * Returns "label" or "CKA_ID" if this is a protected key that a lookup of that attribute does not reach. A lookup
+     * reads only the oldest matches, so that happens if too many older keys have the same label or CKA_ID.
+     */
     Optional<String> behindOlderKeys(HsmObject key) {
         if (!key.holdsSecret() || !protects(key.attributes())) {
             return Optional.empty();
@@ -286,7 +334,10 @@ final class Reservations {
                 : finder.secrets(idOf(object));
     }
 
-    /** Why an object cannot have its CKA_ID. It does not name the key, which a remote client may not see. */
+    /**
+     * Returns an objection if an object's CKA_ID belongs to another key that the policy protects. The text does not
+     * name that key, because a remote client may have no right to see it.
+     */
     Optional<Objection> toId(HsmObject object) {
         byte[] id = object.attributes().bytes(Cka.CKA_ID);
         if (id.length == 0) {
@@ -327,7 +378,10 @@ final class Reservations {
                         !names.isEmpty()));
     }
 
-    /** An RSA key without its public exponent does not tell what its public key is. */
+    /**
+     * Returns whether a public key or certificate has the public key of {@code key}. An RSA private key without its
+     * public exponent does not reveal its public key, so every part is accepted for it.
+     */
     private static boolean fits(HsmObject part, HsmObject key) {
         PublicKeyBits bits = PublicKeyBits.of(key);
         return bits.isKnown()

@@ -22,8 +22,12 @@ import org.ferrohsm.store.entry.EntryKind;
 import org.ferrohsm.store.entry.StoreEntry;
 
 /**
- * The keys that are in no backup, as one transaction sees them (docs/spec/backup.md). They are a linked list with totals, so that
- * neither counting nor saving them costs more in a large store. Backups omit its entries, so a restored store has no unsaved key.
+ * The list of unsaved keys, which are the keys that no backup has yet, as one transaction sees it
+ * (docs/spec/backup.md).
+ *
+ * <p>The store keeps a doubly linked list with one {@link UnsavedNote} entry for each key, and a head entry with the
+ * totals. Counting the keys or marking them as saved therefore costs no more in a large store than in a small one.
+ * Backups omit these entries, so a restored store has no unsaved key.
  */
 public final class UnsavedKeys {
     private static final StoreEntry<byte[]> ENTRY = EntryKind.UNSAVED_KEYS.inStore();
@@ -35,18 +39,27 @@ public final class UnsavedKeys {
 
     private final StoreReader tx;
 
-    /** A backup has the store as of this record. Notes up to it no longer count, and are removed a few at a time. */
+    /**
+     * The number of the last audit record that a backup covers. List entries up to that record belong to saved keys.
+     * They are no longer counted, and are removed a few at a time.
+     */
     private long through = -1;
 
     private UUID oldest = NONE;
     private UUID firstUnsaved = NONE;
     private UUID newest = NONE;
+
+    /** The number of list entries that are still unsaved, including those of public keys. */
     private long notes;
+
     private long secrets;
     private long ofClients;
     private long held;
 
-    /** The private objects that an earlier release stored after the last backup. They have no notes, and nearly all are keys. */
+    /**
+     * The number of private objects that a release without this list stored after the last backup. They have no list
+     * entries. They are all counted as keys, which nearly all of them are.
+     */
     private long earlier;
 
     private long earlierSince;
@@ -56,7 +69,9 @@ public final class UnsavedKeys {
         this.tx = tx;
     }
 
-    /** Whether the store has the list. Without it, {@link #of} reads the id of every object. */
+    /**
+     * Returns whether the store has the list's head entry. Without it, {@link #of} has to read the id of every object.
+     */
     static boolean exists(StoreReader tx) {
         return head(tx).isPresent();
     }
@@ -73,13 +88,16 @@ public final class UnsavedKeys {
         return list;
     }
 
-    /** The note of a key that is in no backup. */
+    /** Returns the list entry of a key, or empty if the key has none or a backup has the key. */
     static Optional<UnsavedNote> find(StoreReader tx, UUID id) {
         tx.prefetch(() -> List.of(ENTRY.key(), UnsavedNote.key(id)));
         return UnsavedNote.read(tx, id).filter(note -> note.seq() > of(tx).through);
     }
 
-    /** Notes that a backup has the store as it was at this record of the log. */
+    /**
+     * Records that a backup covers the store up to the audit record {@code seq}, so that the keys stored until then
+     * count as saved.
+     */
     public static void saved(StoreWriter tx, long seq) {
         UnsavedKeys list = of(tx);
         if (list.oldest.equals(NONE) && list.earlier == 0 && exists(tx)) {
@@ -100,9 +118,10 @@ public final class UnsavedKeys {
         rest.forEach(note -> count(note, 1));
     }
 
-    /** Notes a key, before it is stored. */
+    /** Adds a new key to the list. Call it before the key itself is stored. */
     static void add(StoreWriter tx, UnsavedNote note) {
-        // A store that knows the object to be new can also send it together with its next query.
+        // Prefetch the object's version too. If the store knows that the object is new, it can send the insert together
+        // with its next query, which saves a round trip.
         tx.prefetch(() -> List.of(UnsavedNote.key(note.id()), RowKey.version(note.token(), note.id())));
         UnsavedKeys list = of(tx);
         UnsavedNote.read(tx, note.id()).ifPresent(former -> list.unlink(tx, former));
@@ -117,7 +136,7 @@ public final class UnsavedKeys {
         list.put(tx);
     }
 
-    /** Forgets a key that is destroyed. */
+    /** Removes a destroyed key from the list. */
     public static void remove(StoreWriter tx, UUID id) {
         UnsavedNote.read(tx, id).ifPresent(note -> {
             UnsavedKeys list = of(tx);
@@ -126,7 +145,7 @@ public final class UnsavedKeys {
         });
     }
 
-    /** Forgets the keys of a token that is erased. */
+    /** Removes the unsaved keys of an erased token from the list. */
     static void clear(StoreWriter tx, UUID token) {
         if (exists(tx)) {
             of(tx).newestFirst()
@@ -136,7 +155,7 @@ public final class UnsavedKeys {
         }
     }
 
-    /** Lets a key be used although no place has it. */
+    /** Allows a key to be used although no backup place has it. The key still counts as unsaved. */
     static void release(StoreWriter tx, UUID id) {
         find(tx, id).filter(UnsavedNote::isHeld).ifPresent(note -> {
             UnsavedKeys list = of(tx);
@@ -146,27 +165,32 @@ public final class UnsavedKeys {
         });
     }
 
-    /** How many private and secret keys there are. */
+    /** Returns the number of unsaved private and secret keys. */
     long keys() {
         return secrets + earlier;
     }
 
+    /** Returns the number of unsaved private and secret keys that KMIP clients have made. */
     long ofClients() {
         return ofClients;
     }
 
+    /** Returns the number of keys, including public keys, that must not be used until a backup place has them. */
     long held() {
         return held;
     }
 
-    /** When the oldest of them was stored. */
+    /** Returns when the oldest unsaved key was stored, or empty if no private or secret key is unsaved. */
     Optional<Long> since() {
         return earlier > 0
                 ? Optional.of(earlierSince)
                 : UnsavedNote.read(tx, firstUnsaved).filter(note -> secrets > 0).map(UnsavedNote::time);
     }
 
-    /** Reads no more notes than are consumed. */
+    /**
+     * Returns the list entries of the unsaved keys, newest first. The stream is lazy, so it reads only the entries that
+     * the caller consumes.
+     */
     Stream<UnsavedNote> newestFirst() {
         return Stream.iterate(
                         UnsavedNote.read(tx, newest),
@@ -183,6 +207,7 @@ public final class UnsavedKeys {
         held += note.isHeld() ? change : 0;
     }
 
+    /** Removes up to {@code most} list entries of keys that are already saved, oldest first. */
     private void sweep(StoreWriter writer, int most) {
         for (int i = 0; i < most && !oldest.equals(firstUnsaved); i++) {
             UnsavedNote.read(tx, oldest).ifPresentOrElse(note -> unlink(writer, note), () -> oldest = firstUnsaved);
@@ -203,6 +228,7 @@ public final class UnsavedKeys {
         }
     }
 
+    /** Counts the private objects that were created after the last backup, for a store that has no list yet. */
     private void countEarlier() {
         long backup = BackupHistory.newest(tx).orElse(-1L);
         earlierSeq = tx.lastAudit().orElse(0);
@@ -224,7 +250,11 @@ public final class UnsavedKeys {
         }
     }
 
-    /** A token that somebody has hidden has stopped, which `doctor` reports. That must not stop the others. */
+    /**
+     * Returns the tokens whose objects are counted, or none if listing the tokens fails with DEVICE_ERROR. That happens
+     * if somebody has hidden a token's row in the database. That token is then stopped, which {@code doctor} reports,
+     * and the other tokens must keep working.
+     */
     private List<TokenRow> countable() {
         try {
             return tx.tokens();

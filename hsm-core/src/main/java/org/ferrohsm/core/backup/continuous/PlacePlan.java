@@ -23,10 +23,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what a {@link PlaceSender} does in one step. It is a function of its components, without threads or I/O.
+ * Decides what a {@link PlaceSender} does in one step: for example, send an increment, begin a new backup chain, or
+ * delete old ones. Every method is a pure function of the record's components, and uses no threads or I/O.
  *
- * @param isFailing whether this process has a problem with the place
- * @param millis the clock's time, which can jump in both directions
+ * @param isFailing whether this process currently has a problem with the backup place
+ * @param millis the wall-clock time, which can jump in both directions
  * @param nanos the monotonic time
  */
 record PlacePlan(
@@ -35,21 +36,29 @@ record PlacePlan(
     private static final long MINUTE = Duration.ofMinutes(1).toMillis();
     private static final long DAY = Duration.ofDays(1).toMillis();
     private static final long READ_BACK_EVERY = Duration.ofHours(6).toMillis();
+
+    /** How many steps a sender waits for another process to send its own change of keys or rights. */
     private static final int TAKEOVER_STEPS = 2;
+
     private static final int RECORDS_PER_INCREMENT = 20_000;
     private static final int MOST_INCREMENTS = 5000;
     private static final int MOST_LOST_PER_MINUTE = 5;
 
-    /** Increments of fewer bytes never cause a new chain. Otherwise a small store would begin one after every few keys. */
+    /**
+     * The total size that a chain's increments must exceed before their size can cause a new chain. Without this
+     * minimum, the increments of a small store would outweigh its full backup after every few keys.
+     */
     private static final long LEAST_BYTES_FOR_NEW_CHAIN = 16 << 20;
 
     /**
-     * What the store says, in one transaction.
+     * The store's state for one backup place, as read in a single transaction.
      *
-     * @param obstacle why no increment can follow, or {@link ChainReason#HISTORY_SETTLED}. There is one if the chain or the notes are missing
-     * @param isOwn whether the chain ends in a record of this store's log
-     * @param records the length of the log
-     * @param readBackMillis when the chain was last read back in full
+     * @param chain the current backup chain, or null if there is none
+     * @param obstacle why the chain must be replaced. Every reason except {@link ChainReason#HISTORY_SETTLED} also
+     *     prevents further increments. It is always present if {@code chain} or {@code notes} is missing
+     * @param isOwn whether this store's audit log contains the chain's last record
+     * @param records the length of the audit log
+     * @param readBackMillis when the whole chain was last read back, as adjusted by {@link Retention#lastMillis}
      */
     record Stored(
             @Nullable Chain chain,
@@ -60,37 +69,53 @@ record PlacePlan(
             long readBackMillis,
             Optional<Lease> lease) {}
 
-    /** The numbers of the last note, and of the last one that changed keys or rights. */
+    /**
+     * The numbers of the latest change notes.
+     *
+     * @param last the number of the last change note
+     * @param urgent the number of the last one that changed keys or rights
+     */
     record Notes(long last, long urgent) {}
 
-    /** The right to write a full backup or delete chains, and when its holder last renewed it. */
+    /**
+     * The lease that lets one process at a time write a full backup or delete old chains.
+     *
+     * @param isOurs whether this process has the lease
+     * @param millis when the lease was last renewed
+     */
     record Lease(boolean isOurs, long millis) {}
 
     /**
-     * What this process's callers wait for.
+     * The work that callers in this process are waiting for.
      *
-     * @param records a length of the log
-     * @param change the number of a note
+     * @param records the length up to which they want the audit log to be sent
+     * @param change the number of the last change note that they want to be sent
+     * @param isFlushing whether a caller is waiting for a {@link PlaceSender#flush}
+     * @param wantsTrial whether a caller has asked for a trial restore
      */
     record Demand(long records, long change, boolean isFlushing, boolean wantsTrial) {}
 
     /**
-     * What a sender remembers of its earlier steps.
+     * The state that a sender keeps in memory from one step to the next.
      *
+     * @param settingMillis when it last ran {@link PlaceAction#RECORD_SETTING}
+     * @param listedMillis when it last ran {@link PlaceAction#LIST_CHAIN}
      * @param stepsBehind for how many steps the chain has lacked a change of keys or rights
-     * @param lostChains how many missing chains it has replaced in the minute that began at {@code lostMillis}
+     * @param lostChains how many missing or damaged chains it has replaced in the minute that began at
+     *     {@code lostMillis}
      */
     record Memory(long settingMillis, long listedMillis, int stepsBehind, long lostMillis, int lostChains) {
         static final Memory NEW = new Memory(0, 0, 0, 0, 0);
     }
 
-    /** Returns the actions of this step, in their order. */
+    /** Returns the actions of this step, in the order in which the sender performs them. */
     List<PlaceAction> actions() {
         List<PlaceAction> actions = preparations();
         Chain chain = stored.chain;
         if (chain != null && canContinue() && isIncrementDue(chain.end())) {
             actions.add(SEND_INCREMENT);
-            // Retention has to wait until a new chain has caught up with the old one.
+            // Start no retention run together with a chain's first increment. The old chain cannot be deleted until the
+            // new one has caught up with it.
             if (chain.end().number() == 0) {
                 return actions;
             }
@@ -99,6 +124,7 @@ record PlacePlan(
         return actions;
     }
 
+    /** Returns the periodic actions that are due, which precede any increment. */
     private List<PlaceAction> preparations() {
         List<PlaceAction> actions = new ArrayList<>();
         if (since(memory.settingMillis) >= SECOND) {
@@ -136,6 +162,7 @@ record PlacePlan(
                                 || since(end.millis()) >= MINUTE));
     }
 
+    /** Returns whether a caller is waiting for audit records or change notes that the store has and the chain lacks. */
     private boolean isWanted(Chain.End end) {
         return Math.min(demand.records, stored.records) > end.records()
                 || stored.notes
@@ -143,7 +170,10 @@ record PlacePlan(
                         .isPresent();
     }
 
-    /** Whether keys or rights have changed after this note. Without notes, they may have. */
+    /**
+     * Returns whether keys or rights have changed after the change note with this number. If the store has no journal
+     * of change notes, it assumes that they have.
+     */
     private boolean isUrgentAfter(long change) {
         return stored.notes.map(notes -> notes.urgent > change).orElse(true);
     }
@@ -153,7 +183,10 @@ record PlacePlan(
         return chain != null && isUrgentAfter(chain.end().change()) ? memory.stepsBehind + 1 : 0;
     }
 
-    /** Whether retention follows an increment that the place has refused, since it may make room. */
+    /**
+     * Returns whether to start a retention run if the backup place refuses this step's increment. The backup place may
+     * be full, and deleting old chains makes room.
+     */
     boolean cleansAfterRefusal() {
         return forWorker(false) == APPLY_RETENTION;
     }
@@ -162,11 +195,13 @@ record PlacePlan(
         return stored.chain != null && (demand.wantsTrial || since(stored.readBackMillis) >= READ_BACK_EVERY);
     }
 
+    /** Chooses the step's last action, which starts a full backup or a retention run, or says why neither starts. */
     private PlaceAction forWorker(boolean needsChain) {
         if (worker.isRunning()) {
             return AWAIT_WORKER;
         }
-        // A place that loses every file would otherwise get one full backup after the other.
+        // Limit how often a lost chain is replaced. Otherwise a backup place that loses every file would get full
+        // backups without end.
         if (replacesLostChain() && lostChains() >= MOST_LOST_PER_MINUTE) {
             return REFUSE_CHAIN;
         }
@@ -184,7 +219,10 @@ record PlacePlan(
         return needsChain ? BEGIN_CHAIN : APPLY_RETENTION;
     }
 
-    /** Whether a new chain would replace a missing one, and is not just another attempt at that. */
+    /**
+     * Returns whether a new chain would replace a missing one for the first time. A retry after a failed full backup
+     * does not count as another lost chain.
+     */
     private boolean replacesLostChain() {
         return stored.chain == null && worker.failure().isEmpty();
     }
@@ -193,7 +231,7 @@ record PlacePlan(
         return since(memory.lostMillis) >= MINUTE ? 0 : memory.lostChains;
     }
 
-    /** Returns why a new chain is due, if it is. */
+    /** Returns the reason why a new backup chain is due, or empty if none is due. */
     Optional<ChainReason> whyNewChain() {
         Chain chain = stored.chain;
         if (chain == null) {
@@ -203,7 +241,8 @@ record PlacePlan(
         Chain.End end = chain.end();
         long age = since(start.millis());
         if (stored.obstacle.isPresent()) {
-            // A busy node of an older release would otherwise cause one full backup after the other.
+            // A node of an older release writes no change notes, so only a full backup captures its changes. Allow one
+            // per minute unless it is urgent or awaited, or a busy node would cause full backups without end.
             return stored.obstacle.filter(why ->
                     why != ChainReason.NO_NOTES || age >= MINUTE || isUrgentAfter(end.change()) || isWanted(end));
         }
@@ -214,7 +253,11 @@ record PlacePlan(
         return age >= DAY && isUrgentAfter(start.change()) ? Optional.of(ChainReason.DAY_OLD) : Optional.empty();
     }
 
-    /** Returns the memory for the next step. A failure may have ended this one after the actions in {@code done}. */
+    /**
+     * Returns the state to keep for the next step.
+     *
+     * @param done the actions that were completed, which are fewer than planned if the step failed
+     */
     Memory memoryAfter(List<PlaceAction> done) {
         boolean isPrepared = done.containsAll(preparations());
         int stepsBehind = isPrepared && canContinue() ? stepsBehind() : memory.stepsBehind;
@@ -228,12 +271,18 @@ record PlacePlan(
                 countsLost ? lostChains() + newlyLost : memory.lostChains);
     }
 
-    /** Whether a step that has done this without a failure shows that the place works. */
+    /**
+     * Returns whether a step that completed these actions without a failure proves that the backup place works, so that
+     * a recorded problem can be cleared.
+     */
     boolean showsRecovery(List<PlaceAction> done) {
         return canContinue() && (isFailing || hasTriedIncrement(done));
     }
 
-    /** Whether another step has to follow one that has done this without a failure, before a flush may end. */
+    /**
+     * Returns whether work remains after a step that completed these actions. If so, a flush must wait for another
+     * step.
+     */
     boolean hasMoreAfter(List<PlaceAction> done) {
         Chain chain = stored.chain;
         boolean isFirstIncrement = chain != null && chain.end().number() == 0;
@@ -249,7 +298,10 @@ record PlacePlan(
         return done.contains(SEND_INCREMENT) || done.contains(GIVE_UP_INCREMENT);
     }
 
-    /** Returns the time since then. A clock that was set back counts like one that has advanced, so it cannot postpone work. */
+    /**
+     * Returns the absolute difference between the present time and an earlier one. A clock that was set back thus
+     * counts like one that has advanced, and cannot postpone work.
+     */
     private long since(long earlierMillis) {
         return Math.abs(millis - earlierMillis);
     }

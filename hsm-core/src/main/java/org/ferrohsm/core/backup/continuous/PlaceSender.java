@@ -20,22 +20,30 @@ import org.ferrohsm.store.api.StoreReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps one place up to date, by doing what a {@link PlacePlan} says. It sends this process's changes of keys and rights at once, those
- * of another process if that has not done so within two seconds, and everything else once a minute. Long work goes to a {@link
- * PlaceWorker}.
+ * Keeps one backup place up to date. Its thread repeats a step, in which it reads the store and performs the actions
+ * that a {@link PlacePlan} chooses. Full backups and retention take long, so it leaves them to a {@link PlaceWorker}.
+ *
+ * <p>It sends this process's changes of keys and rights at once. It sends those of another process if that process has
+ * not sent them within about two seconds. It sends everything else once a minute.
  */
 public final class PlaceSender {
     private static final long SLOW_SECONDS = 3;
 
     /**
-     * What a step did.
+     * The result of one step.
      *
-     * @param done the actions that ended without an exception
-     * @param problem what is wrong with the place afterwards
-     * @param hasMore whether another step is due without a pause, once the worker has ended
+     * @param done the actions that completed without an exception
+     * @param problem the backup place's problem after the step, if it has one
+     * @param hasMore whether the next step is due without a pause, as soon as the worker is not running
      */
     public record Step(List<PlaceAction> done, Optional<String> problem, boolean hasMore) {}
 
+    /**
+     * What a step has read from the store.
+     *
+     * @param hasDealt whether the store has taken part in a dealing as a co-signer, so that its backups contain key
+     *     shares
+     */
     private record View(PlacePlan.Stored stored, PlaceState state, boolean hasDealt) {}
 
     final Place place;
@@ -51,7 +59,7 @@ public final class PlaceSender {
     private final Runnable onProgress;
     private final Thread thread = new Thread(this::run, "ferrohsm-backup");
 
-    // Other threads ask for work through these.
+    // Other threads use these fields to ask the sender for work.
     private final Semaphore wakeUps = new Semaphore(0);
     private final AtomicLong wantedRecords = new AtomicLong();
     private final AtomicLong wantedChange = new AtomicLong();
@@ -60,7 +68,7 @@ public final class PlaceSender {
     private final AtomicBoolean hasWorkEnded = new AtomicBoolean();
     private volatile boolean stopped;
 
-    // Steps tell other threads of their progress through these.
+    // Steps use these fields to publish their progress to other threads.
     private volatile long flushed;
     private volatile long probed;
     private volatile Chain.@Nullable End saved;
@@ -68,7 +76,11 @@ public final class PlaceSender {
 
     private PlacePlan.Memory memory = PlacePlan.Memory.NEW;
 
-    /** @param onProgress runs after each step */
+    /**
+     * Creates a sender, without starting its thread.
+     *
+     * @param onProgress runs after each step
+     */
     PlaceSender(
             SenderParts parts,
             Place place,
@@ -97,14 +109,21 @@ public final class PlaceSender {
         thread.start();
     }
 
-    /** Asks for the log up to this length and the notes up to this number, without delay. */
+    /**
+     * Asks the sender to send, without delay, the audit log up to the length {@code records} and the change notes up to
+     * the number {@code change}. It does not wait for that.
+     */
     void want(long records, long change) {
         wantedRecords.accumulateAndGet(records, Math::max);
         wantedChange.accumulateAndGet(change, Math::max);
         wakeUps.release();
     }
 
-    /** What this process knows to be wrong with the place, even if the store cannot be told. */
+    /**
+     * Returns the backup place's current problem, which is a failure or a step that has been running for
+     * {@code SLOW_SECONDS}. The answer comes from memory, so it is available even if the problem could not be written
+     * to the store.
+     */
     Optional<String> problem() {
         Long began = stepBegan;
         long seconds = began == null ? 0 : TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began);
@@ -114,7 +133,7 @@ public final class PlaceSender {
                 : problem.current();
     }
 
-    /** The same without a place that is only slow. */
+    /** Returns the backup place's current failure. Unlike {@link #problem()}, it does not report slowness. */
     Optional<String> failure() {
         return problem.current();
     }
@@ -131,7 +150,10 @@ public final class PlaceSender {
         }
     }
 
-    /** Returns whether there is more to do. Not even a lack of memory may end the thread, or backups would stop in silence. */
+    /**
+     * Runs one step, and returns whether there is more to do. It catches even an {@code OutOfMemoryError}, because
+     * backups would stop unnoticed if the thread ended.
+     */
     private boolean stepInBackground() {
         try {
             return step(worker::startThread).hasMore;
@@ -141,7 +163,7 @@ public final class PlaceSender {
         }
     }
 
-    /** Waits for a second, or until there is something to do. It ignores wake-ups for what the place already has. */
+    /** Waits for one second, or until there is work to do. It ignores wake-ups for data that is already uploaded. */
     private void pause() throws InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
         while (wakeUps.tryAcquire(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
@@ -159,19 +181,24 @@ public final class PlaceSender {
         }
     }
 
-    /** Whether a step has seen that the place has the log up to this length. It reads nothing. */
+    /**
+     * Returns whether the backup place has the audit log up to this length, according to the latest step. It does no
+     * I/O.
+     */
     boolean has(long records) {
         Chain.End end = saved;
         return end != null && end.records() >= records;
     }
 
     /**
-     * Reads the store once, and does what is due. Only one thread may call it: the sender's own, or any other if that was not started.
+     * Reads the store's state, and performs the actions that are due. Only one thread may call this method: the
+     * sender's own thread, or another one if {@link #start} was never called.
      *
-     * @param longWork runs the full backup or retention that this step begins, at once or later
+     * @param longWork runs the full backup or retention run that this step starts, either at once or later
      */
     public Step step(Executor longWork) {
-        // The count is read before the plan is made, so the plan covers every flush that it counts.
+        // Read the number of requested flushes before planning, so that the plan covers each flush that this step may
+        // mark as finished.
         long asked = flushes.get();
         List<PlaceAction> done = new ArrayList<>();
         boolean hasMore = false;
@@ -195,9 +222,13 @@ public final class PlaceSender {
         return new Step(List.copyOf(done), problem.current(), hasMore);
     }
 
-    /** Adds each action to {@code done} when it has ended, and returns whether there is more to do. */
+    /**
+     * Plans a step and performs its actions. It adds each completed action to {@code done}, and returns whether there
+     * is more to do.
+     */
     private boolean planAndPerform(boolean isFlushing, Executor longWork, List<PlaceAction> done) throws IOException {
-        // The worker is read first, so that the view has the results of any work that counts as ended.
+        // Read the worker's state before the store, so that the view includes the results of any task that has ended
+        // according to that state.
         WorkerState working = worker.state();
         View view = parts.store().read(this::view);
         Chain chain = view.stored.chain();
@@ -265,7 +296,10 @@ public final class PlaceSender {
                 journal.filter(known -> known.dealt > 0).isPresent());
     }
 
-    /** Returns {@code action}, or the one that has taken its place. */
+    /**
+     * Performs one action. It returns that action, or the one that describes what happened instead, such as
+     * {@link PlaceAction#GIVE_UP_CHAIN}.
+     */
     private PlaceAction perform(PlaceAction action, PlacePlan plan, View view, Executor longWork) throws IOException {
         boolean isFlushing = plan.demand().isFlushing();
         return switch (action) {
@@ -319,40 +353,51 @@ public final class PlaceSender {
         return end.isPresent();
     }
 
-    /** Asks whether the place works now. Returns the number for {@link #hasAnswered}. */
+    /** Asks the sender to test whether the backup place works now. Returns a number to pass to {@link #hasAnswered}. */
     long probe() {
         long number = probes.incrementAndGet();
         wakeUps.release();
         return number;
     }
 
+    /** Returns whether the backup place has passed a test since {@link #probe()} returned this number. */
     boolean hasAnswered(long probe) {
         return probed >= probe;
     }
 
-    /** Asks for one more attempt at everything that is due, also after a failure. */
+    /**
+     * Asks the sender to attempt all work that is due, even if it is pausing after a failure. {@link #isFlushed} tells
+     * when that attempt has ended.
+     */
     void flush() {
         flushes.incrementAndGet();
         wakeUps.release();
     }
 
-    /** The same, with a trial restore of the newest chain. */
+    /** Asks for a {@link #flush} and for a trial restore of the newest backup chain. */
     void flushAndTry() {
         worker.askForTrial();
         flush();
     }
 
-    /** Whether that has ended. While the place works, the trial may only be waiting for another process. */
+    /**
+     * Returns whether the work that {@link #flushAndTry} asked for has ended. A trial restore that has not run counts
+     * as ended only if the backup place has a problem. Otherwise it may just be waiting for another process's lease.
+     */
     boolean hasTried() {
         return isFlushed() && (!worker.wantsTrial() || problem.current().isPresent());
     }
 
-    /** Whether that has ended, with or without success. */
+    /** Returns whether every requested flush has ended, with or without success. */
     boolean isFlushed() {
         return flushed == flushes.get();
     }
 
-    /** Ends the threads without interrupting them, which would close the store's files. One that hangs in the place is left behind. */
+    /**
+     * Stops the sender's thread and the worker's, and waits up to a second for each. It does not interrupt them,
+     * because an interrupt would close the store's files. A thread that is blocked in a call to the backup place is
+     * left running.
+     */
     void stop() throws InterruptedException {
         problem.stop();
         stopped = true;

@@ -22,11 +22,18 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.store.api.StoreReader;
 
 /**
- * Deletes a place's old chains, after it has read back the current one and restored it on trial. It goes by the store's own list and not by what it finds in the
- * place, so it never touches the files of another store or of an earlier log.
+ * Deletes the expired backup chains of one backup place. It first reads the current backup chain back and runs a trial
+ * restore of it, so that old backups are deleted only if a newer one is known to work.
+ *
+ * <p>It deletes only backup chains that the store lists as its own, whatever else the backup place contains. It
+ * therefore never touches the files of another store or of an earlier audit log.
  */
 final class Retention {
-    /** How many chains are kept besides one for each day. A node of an older release can cause a new one every minute. */
+    /**
+     * Limits the number of unexpired old chains to this number plus {@code backup.days}. Beyond that, the chains that
+     * were current for the shortest time are deleted first. The limit is needed because a node of an older release can
+     * cause a new chain every minute.
+     */
     private static final int SPARE_CHAINS = 48;
 
     private static final Duration YOUNG = Duration.ofHours(1);
@@ -43,7 +50,11 @@ final class Retention {
         this.check = check;
     }
 
-    /** When this work last ran, for the plan. After a failure it is the present during the pause, and then 0. */
+    /**
+     * Returns the time of the last retention run, adjusted so that {@link PlacePlan} schedules retries. After a failed
+     * check, it returns the present time during the pause, which postpones the next run. Once the pause after a failed
+     * check or deletion is over, it returns 0, which makes a run due.
+     */
     static long lastMillis(SenderParts parts, StoreReader tx, String place, PlaceState state) {
         long now = parts.clock().millis();
         return Kind.CHECKING
@@ -57,10 +68,12 @@ final class Retention {
     }
 
     /**
-     * Returns false if the chain has been given up, and so was not tried. A failure of the place becomes a {@link FailedChore}.
+     * Checks the current chain, and deletes the old chains that are due. A failure of the backup place is not thrown,
+     * but stored as a {@link FailedChore}.
      *
-     * @param alwaysTries whether the chain is restored on trial even if nothing is to be deleted
-     * @param beforeEach may end the work by throwing
+     * @param alwaysTries whether to run a trial restore even if no chain is due for deletion
+     * @param beforeEach runs repeatedly during the work, and may cancel it by throwing
+     * @return false if the current chain failed the read-back and was abandoned, so that no trial restore could run
      */
     boolean apply(Chain current, boolean alwaysTries, Runnable beforeEach) {
         String work = "checking the backups in " + place.name();
@@ -121,7 +134,8 @@ final class Retention {
             boolean tries = alwaysTries || due.stream().anyMatch(old -> old.endedMillis() != 0);
             boolean mayDelete = !tries
                     || ((alwaysTries || !replacesFailedChain(current, now)) && passesTrial(current, now, beforeEach));
-            // Taking another history needs the chains from before it.
+            // Delete nothing while another history awaits a decision, because merging it needs the chains from before
+            // the fork.
             clean(mayDelete && parts.audit().hold().isNone() ? due : List.of(), current, hasOldShares, beforeEach);
             rows.updateWith(current, (tx, state) -> state.failedTrial = mayDelete ? "" : state.failedTrial);
         }
@@ -133,19 +147,29 @@ final class Retention {
         return true;
     }
 
-    /** Such a chain is not tried at once. If the fault lies in the store, it would be replaced too, and so on without end. */
+    /**
+     * Returns whether the chain is less than an hour old and the last trial restore failed. Such a chain gets no
+     * automatic trial restore yet. If the fault lies in the store, that trial would fail too and cause another new
+     * chain, and so on without end.
+     */
     private boolean replacesFailedChain(Chain chain, long now) {
         return Math.abs(now - chain.start().millis()) < YOUNG.toMillis()
                 && !parts.store().read(rows::load).failedTrial.isEmpty();
     }
 
-    /** A chain that cannot be deleted does not keep the others. Only one with a co-signer's old shares is more than a warning. */
+    /**
+     * Deletes the given chains. If one cannot be deleted, it continues with the others, and stores the failure as a
+     * warning.
+     *
+     * @throws IOException if a chain that contains a co-signer's old key shares cannot be deleted
+     */
     private void clean(List<Earlier> due, Chain current, Predicate<Earlier> hasOldShares, Runnable beforeEach)
             throws IOException {
         IOException refusal = null;
         for (Earlier old : due) {
             try {
-                // Increments went on in the old chain while the new full backup was written.
+                // The old chain received increments while the new full backup was being written. Keep it until the
+                // current chain has caught up with it.
                 if (old.chain().end().records() <= current.end().records()) {
                     delete(old.chain(), beforeEach);
                 }
@@ -170,11 +194,16 @@ final class Retention {
         }
     }
 
+    /** Adds the time since the last run to the stored age of each old chain. */
     private void age() {
         long now = parts.clock().millis();
         rows.update((tx, state) -> rows.changeEarlier(tx, all -> all.replaceAll(old -> old.agedAt(now))));
     }
 
+    /**
+     * Runs a trial restore of the chain, records the result, and returns whether it succeeded. If the trial finds
+     * invalid data, the chain is marked for replacement.
+     */
     private boolean passesTrial(Chain chain, long now, Runnable beforeEach) {
         String trial = "the trial restore from " + place.name();
         try {
@@ -197,6 +226,12 @@ final class Retention {
         }
     }
 
+    /**
+     * Returns whether an old chain may contain a secret that a co-signer has erased since, and the current chain began
+     * after that erasure. Such an old chain is due for deletion whatever its age.
+     *
+     * @param erased the number of the last change that erased a secret, or 0 if none did
+     */
     private static boolean hasErasedSecret(Chain old, Chain current, long erased) {
         return erased > 0
                 && current.start().change() >= erased
@@ -204,7 +239,10 @@ final class Retention {
                         || !old.start().journal().equals(current.start().journal()));
     }
 
-    /** What is in the owner's safe may open no later chain. */
+    /**
+     * Returns whether an old chain is the newest one that has all of its seals. It is kept beyond its expiry, because
+     * the copy of a seal in the owner's safe may open no later chain.
+     */
     private static boolean isLastWithItsSeals(Earlier old, List<Earlier> all, Chain current) {
         List<Digest> seals = old.chain().start().seals();
         return !current.start().seals().containsAll(seals)
@@ -213,7 +251,7 @@ final class Retention {
                                 && later.chain().start().seals().containsAll(seals));
     }
 
-    /** Its full backup and increments, the last one first. */
+    /** Lists the chain's full backup and increments in the backup place, newest first. */
     private List<ChainFile> files(Chain chain) throws PlaceException {
         return place.list(chain.prefix()).stream()
                 .map(item -> ChainFile.parse(item.name()))
@@ -222,11 +260,15 @@ final class Retention {
                 .toList();
     }
 
-    /** Deletes from the end, so what an interruption or a lock leaves is still a chain. */
+    /**
+     * Deletes a chain's files, newest first, and removes the chain from the store's list. Because of that order, the
+     * files that remain after an interruption or under object lock still form a valid chain. If another copy of the
+     * store has continued the chain, it is removed from the list but its files are kept.
+     */
     private void delete(Chain chain, Runnable beforeEach) throws IOException {
         List<ChainFile> files = files(chain);
-        // A process may have added a file, and ended before it could note that. Only a comparison tells that from a
-        // copy's file.
+        // A file beyond the chain's known end can come from another copy of the store, or from a process of this store
+        // that ended before it could record the upload. Only a comparison with the audit log can tell which.
         boolean isForeign =
                 !files.isEmpty() && files.get(0).number() > chain.end().number() && !isOwn(files.get(0));
         try {
@@ -252,6 +294,7 @@ final class Retention {
         });
     }
 
+    /** Returns whether a comparison with the store's audit log has shown that this store wrote the file. */
     private boolean isOwn(ChainFile file) {
         ChainEnd known = parts.histories().get().baseline().known().get(file.log() + "/" + file.chain());
         return known != null && known.isOwn() && known.number() >= file.number();
