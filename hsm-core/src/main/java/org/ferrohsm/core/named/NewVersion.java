@@ -9,7 +9,10 @@ import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.Reason;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.KeyWording;
+import org.ferrohsm.core.governance.policy.KeyFacts;
+import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.named.Reservations.Reservation;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KmipKey;
@@ -155,7 +158,18 @@ final class NewVersion {
                             Restrictions.withTags(asked, inherited),
                             (all, former) -> Restrictions.withTags(all, PolicyTags.of(former)));
             detail = ", " + origin + " with " + KeyWording.retagging(AttributeSet.EMPTY, tagged);
+            draft.policy.ifPresent(active -> draft.replaced.ifPresent(
+                    replaced -> warnOfFreeUses(active.policy(), replaced, PolicyTags.of(tagged))));
         }
+    }
+
+    /** Tells approvers which uses of the replaced version would need no approval with the new version's tags. */
+    private void warnOfFreeUses(PolicyDocument policy, HsmObject replaced, Set<String> tags) {
+        KeyFacts before = GovernedAction.facts(replaced);
+        policy.openUses(new KeyFacts(tags, replaced.objectClass(), key.name()))
+                .filter(use -> replaced.attributes().flag(use.use().orElseThrow()))
+                .filter(use -> policy.openUses(before).noneMatch(use::equals))
+                .forEach(use -> draft.remarks.add("the policy lets the new version " + use + " WITHOUT approval"));
     }
 
     /** Returns the private, secret or public key with the attributes with which it is to be stored. */

@@ -17,6 +17,7 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.policy.KeyFacts;
 import org.ferrohsm.core.governance.policy.MatchingRules;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.named.CleanKeys;
@@ -182,9 +183,12 @@ final class KeySurvey {
             return traits.isPresent();
         }
 
+        /** Whether a key can be used and no rule with approvals selects it. A retired version has no verdict, but can have such a rule. */
         private boolean worksAlone(HsmObject key) {
+            KeyFacts facts = GovernedAction.facts(key);
             return !Version.isHidden(key)
-                    && policy.openUses(GovernedAction.facts(key))
+                    && MatchingRules.of(policy, facts).underQuorum().isEmpty()
+                    && policy.openUses(facts)
                             .anyMatch(use -> key.attributes().flag(use.use().orElseThrow()));
         }
     }

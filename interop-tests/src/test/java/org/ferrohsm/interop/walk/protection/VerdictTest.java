@@ -124,6 +124,27 @@ class VerdictTest extends ReleaseServerFixture {
     }
 
     @Test
+    void a_retired_version_is_not_said_to_have_no_rule() throws IOException {
+        server.amend(RULES, RULES + rule("ca", "tags", "\"sign\", \"destroy\""));
+        server.approved("key generate --type ec:P-256 --usage sign,derive --label root --tags ca" + USER);
+        server.approved("key rotate root" + USER);
+        String said = server.node.run("doctor --keys" + USER).result();
+        assertTrue(said.contains("root: ") && !said.contains("No rule guards"), said);
+    }
+
+    @Test
+    void approvers_are_warned_of_a_new_version_that_lacks_the_tag_of_its_rule() throws IOException {
+        server.amend(RULES, RULES + rule("ca", "tags", "\"sign\", \"destroy\""));
+        String generate = "key generate --type ed25519 --label root" + USER;
+        server.approved(generate + " --tags ca");
+        server.node.run(generate + " --tags ca");
+        assertFalse(server.run("approval list --json").result().contains("WITHOUT approval"));
+        server.node.run(generate);
+        String said = server.run("approval list --json").result();
+        assertTrue(said.contains("the policy lets the new version sign WITHOUT approval"), said);
+    }
+
+    @Test
     void a_key_whose_use_is_free_is_only_kept() throws IOException {
         server.amend(RULES, RULES + rule("ca", "tags", "\"destroy\""));
         server.approved("key generate --type ed25519 --label root --tags ca" + USER);
