@@ -41,7 +41,13 @@ final class SignerChoice {
             return new Candidates(name, () -> List.of(numbered.get()), numbered::get);
         }
         Signer current = signers.current(key);
-        return new Candidates(name, () -> signers.versions(current.label()), () -> current);
+        return new Candidates(name, () -> versionsOf(current), () -> current);
+    }
+
+    /** The versions under a key's label. A key that was chosen by its id can be an older version or have no label, and then stands alone. */
+    private List<Signer> versionsOf(Signer key) {
+        List<Signer> versions = signers.versions(key.label());
+        return versions.isEmpty() ? List.of(key) : versions;
     }
 
     /** Whatever gpg takes after {@code -u}, or a label. No label stands in for a fingerprint. */
