@@ -157,7 +157,7 @@ expect CKR_FUNCTION_REJECTED
 approve "$release" alice ALICE
 expect 'is pending'
 ferrohsm 8 approval approve "$release" --key olga.key --passphrase env:OLGA --yes
-expect 'this takes 2 of release'
+expect 'no group that decides this request, which needs 2 of release'
 
 step "6. Bob approves on a machine that has no access to the token."
 ferrohsm 0 approval export "$release" --out request.txt

@@ -128,7 +128,7 @@ class KeyRecoverTest {
         Path stray = Files.createDirectories(place.resolve(new UUID(0, 0) + "/20200101T000000Z-00000000"));
         Files.writeString(stray.resolve("0000000000.backup"), "damaged");
 
-        assertTrue(user("key recover brief --from @/place").err().contains("a part of the place was left out"));
+        assertTrue(user("key recover brief --from @/place").err().contains("a part of the backup place was left out"));
         assertTrue(keys().contains("brief"));
     }
 

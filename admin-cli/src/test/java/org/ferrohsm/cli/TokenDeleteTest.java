@@ -119,7 +119,7 @@ class TokenDeleteTest extends LineTest {
         run(ExitCode.OK, "token init --label test --so-pin env:SO_PIN --pin env:PIN" + store);
         assertEquals(List.of("demo"), labels());
         String said = operator.runs(("doctor" + store).split(" ")).out();
-        assertContains(said, "protect no key from its PIN");
+        assertContains(said, "a token's PIN can be enough to extract its keys");
         assertContains(said, "ferrohsm import softhsm " + folder.resolve("tokens/old"));
     }
 }

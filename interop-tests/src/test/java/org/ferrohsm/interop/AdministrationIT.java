@@ -170,7 +170,7 @@ class AdministrationIT {
         succeeds("policy show" + token).says("board");
         succeeds("key generate --type ec:P-256 --label release --tags release" + token + USER);
         succeeds("policy explain --label release sign" + token + USER).says("needs approval");
-        run("doctor" + token + USER).says("release: NOT protected").doesNotSay("the store belongs to the account");
+        run("doctor" + token + USER).says("release: NOT protected").doesNotSay("the account that owns the store");
     }
 
     @Test

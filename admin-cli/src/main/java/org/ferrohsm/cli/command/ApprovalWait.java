@@ -212,7 +212,8 @@ public final class ApprovalWait {
             Requests requests = holding(hsm, id);
             before.filter(earlier -> isUnused(requests, earlier.id())).ifPresent(earlier -> {
                 throw refused("the data or the key changed while the command waited, so the approval of request "
-                        + earlier.id() + " does not fit. Request " + id + " is for the new state");
+                        + earlier.id() + " does not fit. Request " + id
+                        + " is for the changed data or key, and needs its own approval");
             });
             return watch(requests, id, together);
         } catch (HsmException e) {

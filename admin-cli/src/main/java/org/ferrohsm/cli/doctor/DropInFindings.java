@@ -39,7 +39,7 @@ public final class DropInFindings {
         List<Finding> findings = new ArrayList<>();
         findings.add(Findings.warning(
                 CHECK,
-                "this is the drop-in's store: its PINs never lock, and its tokens protect no key from its PIN",
+                "this is the drop-in's store: its PINs never lock, and a token's PIN can be enough to extract its keys",
                 "use it only for tests"));
         List<Path> tokens = store.isWhole() ? store.tokens() : List.of(store.folder());
         for (Path token : tokens) {

@@ -60,7 +60,7 @@ public final class StoreFiles {
                                 "the daemon at " + socket
                                         + " does not serve this account, so its tokens are not checked, and programs use "
                                         + config.store(),
-                                "start the daemon, and list this account in its daemon.allow; or set store, to keep a store of your own"));
+                                "start the daemon, and list this account in its daemon.allow; or, to keep a store of your own, name it in the setting store"));
     }
 
     /** Everything found. */

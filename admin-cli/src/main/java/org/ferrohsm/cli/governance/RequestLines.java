@@ -130,11 +130,13 @@ final class RequestLines {
         if (list.format().isEmbedded()) {
             add(
                     "",
-                    "Only the requester says that these are the SHA-256 of what is signed: give the unsigned files to --file.");
+                    "These SHA-256 checksums are only the requester's claim. To check them, give the unsigned files to --file.");
             addItems("Signed as", signedWords(list, claims));
         }
         if (list.byMu()) {
-            add("", "Mu is ML-DSA's own hash of a file. No checksum shows it: give the files to --file.");
+            add(
+                    "",
+                    "Mu is ML-DSA's own hash of a file, which sha256sum cannot compute. To check it, give the files to --file.");
         }
     }
 

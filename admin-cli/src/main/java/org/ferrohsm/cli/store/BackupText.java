@@ -56,8 +56,8 @@ final class BackupText {
         LastRecord last = chosen.copy().last();
         List<String> lines = new ArrayList<>();
         lines.add("The last record is " + last.number() + " of " + last.time() + ", in the log "
-                + chosen.copy().manifest().record().log() + ". The tokens are as that log says.");
-        chosen.leftOut().forEach(why -> lines.add("Left out, with all later files of its chain: " + why + "."));
+                + chosen.copy().manifest().record().log() + ". The tokens match that audit log.");
+        chosen.leftOut().forEach(why -> lines.add("Left out, with all later files of its backup chain: " + why + "."));
         if (chosen.lastInPlace() > last.number()) {
             lines.add("The place goes on to record " + chosen.lastInPlace() + ", which was not used.");
         }

@@ -69,7 +69,8 @@ public final class BackupVerify extends Verb {
     private ExitCode verify(Place place) {
         if (withoutSeal) {
             throw new CliException(
-                    ExitCode.USAGE, "only a seal shows that increments are intact: leave out --without-seal");
+                    ExitCode.USAGE,
+                    "the increments in a backup place cannot be checked without a seal: leave out --without-seal");
         }
         List<NoteKey> signers = signers();
         HsmRestore.FromPlace tried;

@@ -110,7 +110,8 @@ public final class StoreRestore {
     private void tellOfOthers(HsmRestore.Restored restored, Optional<Place> place) {
         List<LaterRecords> others = restored.others();
         if (place.isPresent() && others.stream().noneMatch(LaterRecords::isAnchor)) {
-            lines.add("No anchor is configured, so nothing shows whether the place has lost its last files.");
+            lines.add(
+                    "No anchor is configured, so FerroHSM cannot tell whether the backup place has lost its newest files.");
         }
         Map<String, Object> inPlaces = new LinkedHashMap<>();
         for (LaterRecords other : others) {
@@ -131,19 +132,19 @@ public final class StoreRestore {
     private static String sentence(LaterRecords other, long last) {
         String name = (other.isAnchor() ? "anchor " : "place ") + other.name();
         if (!other.unread().isEmpty()) {
-            return "The " + name + " was not read, and may know later records: " + other.unread() + ".";
+            return "The " + name + " was not read, and may show later audit records: " + other.unread() + ".";
         }
         long known = other.last().orElse(-1);
         if (known <= last) {
             boolean isSure = other.changes().map(LaterChanges::isEmpty).orElse(true);
-            return "The " + name + (isSure ? " knows no later record." : " may know later records.");
+            return "The " + name + (isSure ? " shows no later audit record." : " may show later audit records.");
         }
         if (other.changes().filter(LaterChanges::isEmpty).isPresent()) {
-            return "The " + name + " knows later records, up to " + known + ", but no later change.";
+            return "The " + name + " shows later audit records, up to " + known + ", but no later change.";
         }
-        return "WARNING: the " + name + " knows later records, up to " + known + ". "
+        return "WARNING: the " + name + " shows later audit records, up to " + known + ". "
                 + (other.isAnchor()
                         ? "They may be uses of keys, which are saved once a minute, or changes that are now undone."
-                        : "Restore from there instead, or compare it with `ferrohsm backup show`.");
+                        : "Restore from that place instead, or compare it with `ferrohsm backup show`.");
     }
 }

@@ -117,7 +117,9 @@ final class StoreResume extends Verb {
         }
         if (setAside || !other.obstacles().isEmpty()) {
             lines.add("Repeat any suspension, revocation or other change that you need and that was not taken."
-                    + (other.canBeTaken() ? " Its keys stay in the place: see `ferrohsm backup show PLACE`." : ""));
+                    + (other.canBeTaken()
+                            ? " The other history's keys stay in the backup place: see `ferrohsm backup show PLACE`."
+                            : ""));
         }
         if (hasMore) {
             lines.add("The store has one more history: run `ferrohsm store resume` again.");

@@ -51,10 +51,11 @@ public final class StoreSalvage extends Verb {
         }
         List<String> lines = new ArrayList<>();
         lines.add("Copied " + (partial ? "what could be salvaged" : "all tokens") + " to " + target.store()
-                + ", without the audit log to vouch for them.");
+                + ", although the audit log cannot confirm that they are intact.");
         lines.addAll(salvaged.differences());
-        lines.add("Somebody may have put back older keys, tags or PINs. Check them before you start any program, as"
-                + " docs/runbooks/damaged-store.md describes.");
+        lines.add(
+                "Somebody may have rolled keys, tags or PINs back to an older state. Check them before you start any program, as"
+                        + " docs/runbooks/damaged-store.md describes.");
         lines.add("The old audit log is in " + salvaged.oldLog()
                 + ", and a new one has begun: move its verification key " + salvaged.newKey() + " to the auditor.");
         lines.add("Keep " + damaged.store()

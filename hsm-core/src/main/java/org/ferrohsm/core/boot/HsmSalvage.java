@@ -137,7 +137,7 @@ public final class HsmSalvage {
             String what = token + " cannot be salvaged whole (" + why + ")";
             if (!isPartial) {
                 throw Fault.DEVICE_ERROR.because(
-                        "the " + what + ": put the rows back, run `ferrohsm backup restore`, or"
+                        "the " + what + ": restore its rows in the database, run `ferrohsm backup restore`, or"
                                 + " add --partial to salvage the rest (docs/runbooks/damaged-store.md)");
             }
             differences.add("The " + what + ". " + effect + ".");

@@ -125,7 +125,7 @@ public final class RecoveryUpload {
                             .collect(Collectors.joining()));
         }
         return problems.values().stream()
-                .map(all -> "Warning: a part of the place was left out: " + all.get(0) + "."
+                .map(all -> "Warning: a part of the backup place was left out: " + all.get(0) + "."
                         + (all.size() > 1 ? " Files of that chain that were left out: " + all.size() + "." : ""))
                 .toList();
     }

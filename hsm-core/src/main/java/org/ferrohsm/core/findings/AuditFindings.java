@@ -62,7 +62,7 @@ final class AuditFindings {
                 .advice(
                         examination.runtime().auditLog().hold().isNone()
                                 ? "repair it, and run `" + ANCHOR + "`"
-                                : "change nothing in it until the store's other history is settled")
+                                : "change nothing in the anchor until you have decided on the store's other history: docs/runbooks/history.md")
                 .command(ANCHOR);
     }
 

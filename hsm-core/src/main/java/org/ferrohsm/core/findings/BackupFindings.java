@@ -69,11 +69,13 @@ final class BackupFindings {
         if (age.toDays() < 0 && !isSaved) {
             found = examination.warning(
                     FindingKind.BACKUP,
-                    "the last backup is dated " + Examination.moment(last.get()) + ", so its age is unknown");
+                    "the last backup is dated " + Examination.moment(last.get())
+                            + ", which is in the future, so its age is unknown");
         } else if (age.compareTo(OLD) > 0 && !isSaved) {
             found = examination.warning(FindingKind.BACKUP, "the last backup is " + age.toDays() + " days old");
         } else {
-            found = examination.ok(FindingKind.BACKUP, "the last whole backup is of " + Examination.moment(last.get()));
+            found = examination.ok(
+                    FindingKind.BACKUP, "the last full backup was made at " + Examination.moment(last.get()));
         }
         found.advice(SET_PLACE)
                 .command(CREATE)
@@ -88,8 +90,9 @@ final class BackupFindings {
                             "the seals have changed, and no copy of a current one has been verified, so "
                                     + "all changes since then count as unsaved (new keys: " + unsaved.keys() + ")")
                     .about("seals")
-                    .advice("put a current seal into your safe, and run `" + VERIFY
-                            + "` with that copy, or with its passphrase or shares. A key service needs no --secret")
+                    .advice(
+                            "keep a copy of a current seal away from this machine, and run `" + VERIFY
+                                    + "` with that copy, or with the seal's passphrase or shares. A seal in a KMS needs no --secret")
                     .command(VERIFY);
             return;
         }
@@ -125,11 +128,12 @@ final class BackupFindings {
                             .map(time -> " since " + Examination.moment(time))
                             .orElse("");
             advice = isStalled
-                    ? "mend it: until a place works, no key can be made"
-                    : "mend it, or take it out of backup.to";
+                    ? "repair it: no key can be created until a backup place works"
+                    : "repair it, or remove it from backup.to";
         } else if (place.isBesideStore()) {
             level = Level.WARNING;
-            state = " is on the store's own file system, so one failure would take both";
+            state =
+                    " is on the store's own file system, so one disk failure would destroy both the store and these backups";
             advice = "name a folder on another disk, or a bucket, in backup.to";
         }
         String number = "place " + position + " of backup.to";

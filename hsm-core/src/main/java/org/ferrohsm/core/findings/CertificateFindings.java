@@ -110,7 +110,7 @@ final class CertificateFindings {
                 .forEach(ca -> list(examination, ca, "the revocation list of " + KeyWording.quoted(ca.subject()))
                         .about(ca.id())
                         .advice(
-                                "sign one with `ferrohsm cert crl NAME`; if that version of the key is retired, replace its certificates")
+                                "sign a new list with `ferrohsm cert crl NAME`; if that version of the CA's key is retired, replace the certificates that it has issued")
                         .command(examination.command("cert crl NAME"))
                         .reveals(Detail.OBJECTS));
         examination.runtime().clientServices().authorities().inUse(token.id()).forEach(ca -> room(examination, ca));
@@ -128,7 +128,7 @@ final class CertificateFindings {
                             "the revocation list of " + KeyWording.quoted(ca.subject()) + " has " + entries
                                     + " of at most " + AuthorityOperations.MAX_ENTRIES + " entries")
                     .about(ca.id() + " size")
-                    .advice("leave out the certificates that have ended with `" + command + "`, or move to a new CA")
+                    .advice("leave out expired certificates with `" + command + "`, or move to a new CA")
                     .command(command)
                     .reveals(Detail.OBJECTS);
         }
@@ -149,7 +149,9 @@ final class CertificateFindings {
         if (deadline.hasPassed()) {
             found = examination.urgent(kind, name + deadline.words() + refused);
         } else if (list.thisUpdate() - examination.now() > CLOCKS_DIFFER.toMillis()) {
-            found = examination.urgent(kind, name + " is dated " + Examination.moment(list.thisUpdate()) + refused);
+            found = examination.urgent(
+                    kind,
+                    name + " is dated " + Examination.moment(list.thisUpdate()) + ", which is in the future" + refused);
         } else if (ca.unlisted() > 0) {
             found = examination.warning(
                     kind, name + " lacks " + ca.unlisted() + (ca.unlisted() == 1 ? " revocation" : " revocations"));

@@ -40,7 +40,7 @@ final class ClientFindings {
             examination
                     .warning(
                             FindingKind.COSIGNER,
-                            "this token co-signs, and a copy of the machine's memory would repeat its nonces, which gives its share away")
+                            "this token co-signs, and a machine that is resumed from a copy of its memory would reuse signing nonces, which reveals its key share")
                     .advice(
                             "never snapshot this machine with its memory, clone it while it runs, or checkpoint its daemon; snapshots of the disk alone are safe");
         }
@@ -55,7 +55,8 @@ final class ClientFindings {
                             .warning(
                                     FindingKind.IDENTITY,
                                     "the token " + String.join(" and ", each.sharedWith()) + " also has "
-                                            + each.identity() + ", and could answer in this token's place")
+                                            + each.identity()
+                                            + ", so a caller could reach that token instead of this one")
                             .about(each.id())
                             .advice("remove that client or issuer from the token that should not have it")
                             .command(examination.command("client identities")));
@@ -117,7 +118,7 @@ final class ClientFindings {
                         Level.ERROR,
                         "the last evidence of the client " + KeyWording.quoted(end.client()))
                 .about(end.client())
-                .advice("add new evidence, or remove " + KeyWording.quoted(end.name()))
+                .advice("add new attestation evidence, or remove " + KeyWording.quoted(end.name()))
                 .command(examination.command("client evidence " + ShellCommand.quote(end.client()) + " --add FILE"))
                 .reveals(Detail.NAMES);
     }

@@ -13,7 +13,7 @@ final class HistoryFindings {
     private static final String RESUME = "ferrohsm store resume";
 
     private static final String SHOW =
-            "`ferrohsm backup show PLACE` lists the keys that only the place has: docs/runbooks/history.md";
+            "`ferrohsm backup show PLACE` lists the keys that the backup place has and the store lacks: docs/runbooks/history.md";
     private static final int MOST_CHAINS = 20;
 
     private HistoryFindings() {}
@@ -29,9 +29,13 @@ final class HistoryFindings {
             examination
                     .error(FindingKind.STORE, hold.summary())
                     .about("history")
-                    .advice("see what it has with `" + RESUME + " --dry-run`, and follow docs/runbooks/history.md")
+                    .advice("see the changes that this store lacks with `" + RESUME
+                            + " --dry-run`, and follow docs/runbooks/history.md")
                     .command(RESUME)
-                    .reveals(Observation.Detail.OBJECTS, "the store has another history, so changes wait", RESUME);
+                    .reveals(
+                            Observation.Detail.OBJECTS,
+                            "the store has another history (after a rollback or a copy), so changes are refused until an operator decides",
+                            RESUME);
         }
         watch.forks().stream()
                 .filter(fork -> fork.outcome() == LogFork.Outcome.USES
@@ -52,7 +56,7 @@ final class HistoryFindings {
                 .forEach(chain -> examination
                         .warning(
                                 FindingKind.HISTORY,
-                                "the chain " + chain
+                                "the backup chain " + chain
                                         + " is kept because it has another history, and may have the only copy of a key")
                         .about("kept")
                         .advice(SHOW)

@@ -165,7 +165,7 @@ final class HolderFindings {
                 .about(seal.name() + " " + leaver.holder)
                 .advice("replace the shares, with these or other holders: " + rotate
                         + (areEnough
-                                ? ". The old shares and an earlier backup give the root key, so then run `ferrohsm seal rotate-root --wait`,"
+                                ? ". Together with an earlier backup, the old shares reveal the root key, so afterwards run `ferrohsm seal rotate-root --wait`,"
                                         + " with --secret file:SHARE for " + seal.threshold() + " of the new shares"
                                 : ""))
                 .command(rotate.line())

@@ -41,12 +41,12 @@ final class MaintenanceFindings {
         Optional<Step> failed = step(Upkeep.LOG).or(() -> step(Upkeep.ANCHORS));
         if (failed.isPresent()) {
             tell(FindingKind.ANCHOR_CHECK, Level.URGENT, failed.get(), MAINTAIN)
-                    .advice("mend the cause, and run `ferrohsm maintain` again");
+                    .advice("fix the cause, and run `ferrohsm maintain` again");
         } else if (!runtime.config().anchors().isBlank()) {
             age(
                     FindingKind.ANCHOR_CHECK,
                     "",
-                    "the log",
+                    "the audit log",
                     "verified against its anchors",
                     last.map(LastRun::verifiedMillis).orElse(0L));
         }

@@ -48,7 +48,8 @@ final class PeerFindings {
                 examination
                         .urgent(
                                 FindingKind.WEBHOOK,
-                                "no service sends the messages of " + name + ": its file may be missing")
+                                "no service sends the messages of " + name
+                                        + ": the HTTP service may not be running, or may lack the webhook's file in serve.clients.folder")
                         .about(webhook)
                         .command(command);
             }

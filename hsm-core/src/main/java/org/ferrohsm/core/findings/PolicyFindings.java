@@ -47,8 +47,8 @@ final class PolicyFindings {
                     .forEach(group -> examination
                             .warning(
                                     FindingKind.POLICY,
-                                    "nobody in the group \"" + group.name()
-                                            + "\" is spare: if one of them is away or loses their key, its quorum cannot be met")
+                                    "the group \"" + group.name()
+                                            + "\" has no spare approver: if one person is away or loses their key, its quorum cannot be met")
                             .about(group.name())
                             .command(examination.command("approver invite NAME --group " + group.name())));
         }
@@ -71,8 +71,9 @@ final class PolicyFindings {
                         .warning(
                                 FindingKind.LABEL,
                                 "the token in slot " + other.slot()
-                                        + " has the same label, so programs may take its keys for those that this policy protects")
-                        .advice("move its keys to a token with another label, and initialise it again")
+                                        + " has the same label, so programs may mistake its keys for those that this policy protects")
+                        .advice(
+                                "move that token's keys to a token with another label, and then initialise that token again")
                         .command("ferrohsm token list")
                         .reveals(Observation.Detail.OBJECTS));
     }

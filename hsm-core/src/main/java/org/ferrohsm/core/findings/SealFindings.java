@@ -32,7 +32,8 @@ final class SealFindings {
                                         Level.URGENT,
                                         "the credential of " + name)
                                 .about(seal.name())
-                                .advice("replace it, or use one that is renewed: docs/operate/cloud-seals.md")
+                                .advice(
+                                        "replace it, or use a kind of credential that is renewed automatically: docs/operate/cloud-seals.md")
                                 .command(STATUS));
             } else if (!examination.isThorough()) {
                 examination

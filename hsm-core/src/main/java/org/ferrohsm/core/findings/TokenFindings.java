@@ -82,7 +82,7 @@ final class TokenFindings {
                     .urgent(FindingKind.PIN, states)
                     .about("so")
                     .advice("as the store's owner: " + reset
-                            + "; a second officer (ferrohsm user add NAME --so) also helps if the PIN is forgotten")
+                            + "; a second SO (ferrohsm user add NAME --so) also helps if the PIN is forgotten")
                     .command(reset);
         } else if ((info.flags() & Ckf.CKF_USER_PIN_INITIALIZED) == 0) {
             examination

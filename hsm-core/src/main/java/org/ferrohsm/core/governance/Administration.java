@@ -358,7 +358,7 @@ public final class Administration {
                 .ifPresent(voter -> {
                     throw Fault.FUNCTION_REJECTED.because(
                             voter.name()
-                                    + "'s vote does not count: nobody can stop a change that only removes or replaces their key");
+                                    + "'s vote does not count: an approver cannot deny or revoke a change that only removes or replaces their own key");
                 });
     }
 

@@ -243,8 +243,9 @@ final class RequestStore {
      */
     private void requireReviewed(StoreReader tx, GovernanceState state) {
         all(tx, state).stream().filter(RequestStore::isOfEmergency).findFirst().ifPresent(each -> {
-            throw Fault.FUNCTION_REJECTED.because("request " + each.request().id()
-                    + " is on hold: the last emergency use must be reviewed before the next one");
+            throw Fault.FUNCTION_REJECTED.because(
+                    "the last emergency use must be reviewed before the next one: have the approvers decide on its review, request "
+                            + each.request().id());
         });
     }
 

@@ -120,7 +120,7 @@ public final class Resumption {
             throw Fault.FUNCTION_REJECTED.because(
                     "the other history has changed the policy or the approvers, so dropping any of it also needs "
                             + quorum
-                            + " of its own, and those who have approved are not enough there: end the request with `ferrohsm approval revoke`, ask again, and have people approve who count in both, or take that history if it can be taken whole, or else restore it (docs/runbooks/history.md)");
+                            + " among that history's approvers, and the votes so far are not enough for that. End the request with `ferrohsm approval revoke`, repeat the command, and have it approved by people who are approvers in both histories; or take that history if it can be taken whole; or else restore it from its backup (docs/runbooks/history.md)");
         }
     }
 

@@ -106,7 +106,7 @@ public final class RecoveryService {
     private KeyRecovery recovery(Session session, RecoverySource source) {
         if (!source.lost().hasToken()) {
             throw Fault.TOKEN_NOT_PRESENT.because(
-                    "the source does not have this token, and keys come back only to their own: choose another with --token");
+                    "the source does not have this token, and a key can only be recovered into the token that it came from: choose that token with --token");
         }
         return new KeyRecovery(
                 named, session, log, new KeyBindings(store.innerKey(), named.random()), source.lost(), revocations);

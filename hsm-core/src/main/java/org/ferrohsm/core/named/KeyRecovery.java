@@ -195,7 +195,8 @@ public record KeyRecovery(
                     .add(lost);
         }
         if (choice.label().isPresent() && names.size() > 1) {
-            throw Fault.ARGUMENTS_BAD.because("--label is for the versions of one key");
+            throw Fault.ARGUMENTS_BAD.because(
+                    "--label can rename only one key with its versions: recover the other keys separately");
         }
         return names.values().stream()
                 .map(versions -> versions.stream()

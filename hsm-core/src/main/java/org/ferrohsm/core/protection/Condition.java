@@ -10,64 +10,70 @@ import org.ferrohsm.core.admin.ProtectionOperations.Gap;
 public enum Condition {
     RUNNING("The token works.", "Run `ferrohsm doctor`, which names the cause and the way out."),
     DAEMON_ACCOUNT(
-            "The machine's daemon holds the store, under an account that is neither root nor an approver's, and serves other accounts.",
+            "The store belongs to the machine's daemon, which serves other accounts, and whose own account is neither root nor an approver's.",
             "Run the daemon as the user `ferrohsm`, and list the programs' accounts in `daemon.allow`."),
     SERVICE_ACCOUNT(
-            "The HTTP service runs neither as root nor under the daemon's account, and has no credential for those.",
-            "Run it under an account of its own, and give it its credentials with `ferrohsm apply --account USER`."),
+            "The HTTP service runs neither as root nor under the daemon's account, and no client has a credential for a service under those accounts.",
+            "Run the service under an account of its own, and give it its credentials with `ferrohsm apply --account USER`."),
     PRIVATE_FILES(
-            "No other account has access to the SQLite store or the key of a `file` seal, and no credential, token or PIN of a seal is readable by all.",
+            "No other account has access to the SQLite store or the key of a `file` seal, and no credential, token or PIN of a seal is world-readable.",
             "Give the files the mode 600."),
     NODES("No node of release 1.1.0 or earlier is connected to the store.", "Upgrade that node, or stop it."),
     ANCHOR(
             "The audit log has an anchor on another machine that keeps its checkpoints.",
             "Add a git server, a bucket or a witness to `audit.anchors`, and restart the daemon."),
     ANCHOR_COMPARED(
-            "Such an anchor has itself returned or taken a checkpoint that covers all records but those of the last 3 days.",
+            "An anchor on another machine has accepted or returned a checkpoint that lacks at most the audit records of the last 3 days.",
             "Run `ferrohsm audit anchor`, and repair what it reports."),
     VERIFICATION_KEY(
-            "The log's verification key has been removed from `audit.key.folder`.",
-            "Give it to the auditor, and delete it here."),
+            "The audit log's verification key has been removed from `audit.key.folder`.",
+            "Give the verification key to the auditor, and delete it from the daemon's machine."),
     FIRST_POLICY(
-            "Officers cannot give a token its first policy.",
+            "The accounts in `daemon.officers` cannot give a token its first policy.",
             "Set `daemon.officers.first-policy = false`, and restart the daemon."),
     PROFILE(
             "The token's profile is `default` or `strict`.",
-            "Create a token with one of those profiles, and a new key in it."),
-    VERSION("The policy has version 2, so no older row of the store is believed.", "Run `ferrohsm policy upgrade`."),
+            "Create a token with the profile `default` or `strict`, and generate a new key in it."),
+    VERSION(
+            "The policy has version 2 or 3 of the format, so FerroHSM notices if a database row is rolled back.",
+            "Run `ferrohsm policy upgrade`."),
     ADMINISTRATION(
-            "Every administrative act but a backup needs the quorum.",
-            "Remove the act from `except`. Under version 1, run `ferrohsm policy upgrade`."),
+            "Every administrative operation except a backup needs the approval of the `administration` quorum.",
+            "Remove the operation from the `except` of the policy's `administration`. If the policy has version 1, run `ferrohsm policy upgrade`."),
     CERTIFICATE(
-            "Nobody replaces or destroys the key's certificate alone.",
-            "Remove `certificate` from `except`. Under version 1, run `ferrohsm policy upgrade`."),
+            "Replacing or destroying the key's certificate needs approval.",
+            "Remove `certificate` from the `except` of the policy's `administration`. If the policy has version 1, run `ferrohsm policy upgrade`."),
     OWNER_PINS(
-            "Nobody else has chosen the PIN of a client's owner.",
-            "The owner runs `ferrohsm user request`, and the SO `ferrohsm user add --replace --request`."),
+            "No owner of a client has a PIN that somebody else has chosen.",
+            "Have the owner run `ferrohsm user request`, and then have the SO run `ferrohsm user add --replace --request`."),
     CREDENTIALS(
             "Each credential of a client that can fetch keys was approved.",
-            "Create a new one with votes, and revoke the old one."),
+            "Create a new credential, have it approved, and revoke the old one."),
     QUORUM(
             "Each quorum for the key and for the administration has at least two people, also in an emergency.",
-            "Raise the `count`, or remove `break-glass`."),
-    SPARE_APPROVER("Each of those groups is larger than its quorum.", "Add a person to the group."),
+            "Raise the quorum's `count` in the policy, or remove its `break-glass`."),
+    SPARE_APPROVER(
+            "Each group that approves for the key or for the administration has more people than its quorum needs.",
+            "Add a person to the group."),
     SHARED_PIN(
-            "No approver can ask under the shared user PIN, and then vote on that request.",
-            "List who may ask in the rule's `accounts`, or record the account of each approver."),
+            "No approver can open a request with the shared user PIN, and then vote on that request.",
+            "List the permitted requesters in the rule's `accounts`, or record the operating system account of each approver."),
     EACH_USE("Approvers decide on each single use.", "Remove `activation` from the rule."),
     OPERATIONS(
             "Each way to use, export or destroy the key is denied, or always needs approval.",
-            "Add a rule for the operation that denies it, or has `approvals`."),
+            "Add a rule that denies the operation, or that requires `approvals` for it."),
     SELECTION(
-            "The quorum selects the key by a tag, or else a rule denies `export`, `derive`, `unwrap` and `decapsulate`.",
-            "Select it by a tag, or deny those operations."),
-    FORMAT("The key signs only one format.", "Name one in the rule's `formats`, and use another key for the others."),
+            "The rule with `approvals` selects the key by a tag, or else a rule denies `export`, `derive`, `unwrap` and `decapsulate`.",
+            "Select the key by a tag, or add a rule that denies those operations."),
+    FORMAT(
+            "The key makes signatures in only one format.",
+            "Name one format in the rule's `formats`, and use another key for the others."),
     ORIGIN(
             "The key was generated in the token, was never extractable, and is not marked as compromised.",
             "Replace it with `ferrohsm key rotate`, or with `ferrohsm key generate` if it is extractable."),
     CLEAN(
             "No other object has the key's name, CKA_ID or value.",
-            "Run `ferrohsm doctor --keys`, and mend what it lists."),
+            "Run `ferrohsm doctor --keys`, and fix what it lists."),
     CHECKED("The key itself has been read, which needs a login.", "Run `ferrohsm doctor --keys`.");
 
     private final String statement;

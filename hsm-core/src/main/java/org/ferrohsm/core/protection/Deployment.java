@@ -60,11 +60,11 @@ public record Deployment(
                 .forEach(file -> exposure(file).ifPresent(failures::add));
         if (!olderNodes.isEmpty()) {
             failures.add(Condition.NODES.fails("release 1.1.0 or earlier runs on " + Failure.some(olderNodes)
-                    + ", and lets a key compute and change before its approval"));
+                    + ", and lets a key compute, and its attributes change, before the request is approved"));
         }
         anchor().ifPresent(failures::add);
         verificationKey.ifPresent(file -> failures.add(Condition.VERIFICATION_KEY.fails(
-                "the log's verification key is still on this machine, and whoever reads it can forge records",
+                "the audit log's verification key is still on this machine, and whoever reads it can forge records",
                 "move " + file + " to the auditor")));
         if (officersApplyFirst) {
             failures.add(
@@ -77,10 +77,11 @@ public record Deployment(
     private Optional<Failure> daemon(People people) {
         if (!servesOthers) {
             return Optional.of(Condition.DAEMON_ACCOUNT.fails(
-                    "the store belongs to the account that calls it, and no policy binds that account",
+                    "programs run under the account that owns the store, so they can read its files and bypass the policy",
                     "run the machine's daemon under an account of its own, and list its users in daemon.allow"));
         }
-        String remedy = "run it under an account of its own, such as ferrohsm, and give that its files";
+        String remedy =
+                "run it under an account of its own, such as ferrohsm, and make that account the owner of its files";
         if (account.equals(ROOT)) {
             return Optional.of(Condition.DAEMON_ACCOUNT.fails("the daemon runs as root", remedy));
         }
@@ -138,15 +139,16 @@ public record Deployment(
 
     private Optional<Failure> anchor() {
         if (anchors.isEmpty()) {
-            return Optional.of(Condition.ANCHOR.fails(
-                    "the log has no anchor on another machine, so nothing shows that an older store was put back"));
+            return Optional.of(
+                    Condition.ANCHOR.fails(
+                            "the audit log has no anchor on another machine, so nobody would notice if the store were replaced by an older copy"));
         }
         boolean isCompared = anchors.values().stream()
                 .flatMap(Optional::stream)
                 .anyMatch(last -> Duration.between(last, now).abs().compareTo(COMPARED_WITHIN) <= 0);
         return isCompared
                 ? Optional.empty()
-                : Optional.of(Condition.ANCHOR_COMPARED.fails("the log has not been compared with the anchor "
+                : Optional.of(Condition.ANCHOR_COMPARED.fails("the audit log has not been compared with the anchor "
                         + Failure.some(anchors.keySet()) + " in the last " + COMPARED_WITHIN.toDays() + " days"));
     }
 }

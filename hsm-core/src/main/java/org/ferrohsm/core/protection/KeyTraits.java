@@ -63,8 +63,8 @@ record KeyTraits(MatchingRules rules, List<Failure> failures, boolean isHeld, bo
             formats(session, policy, key).ifPresent(failures::add);
         }
         if (!isClean.test(key)) {
-            failures.add(Condition.CLEAN.fails(
-                    "it is not clean: another object may have its name, its CKA_ID or its value"));
+            failures.add(
+                    Condition.CLEAN.fails("it is not clean: another object may have the same name, CKA_ID or value"));
         }
         return Optional.of(new KeyTraits(rules, failures, KmipKey.isHeld(attributes), SharedKey.is(attributes)));
     }
@@ -83,9 +83,11 @@ record KeyTraits(MatchingRules rules, List<Failure> failures, boolean isHeld, bo
                 .kinds(isOpenPgp, isAuthority);
         return kinds.size() < 2
                 ? Optional.empty()
-                : Optional.of(Condition.FORMAT.fails(
-                        "it makes " + SignedFormat.inWords(kinds) + ", so the approval of one can yield another",
-                        "name one in the \"formats\" of its rule for \"sign\", and use another key for the rest"));
+                : Optional.of(
+                        Condition.FORMAT.fails(
+                                "it makes " + SignedFormat.inWords(kinds)
+                                        + ", so an approval for one format can be misused to get a signature in another",
+                                "name one format in the \"formats\" of its rule for \"sign\", and use another key for each other format"));
     }
 
     /** A held key leaves by design, and a split key no longer shows where it came from. The report says so. */
@@ -98,7 +100,7 @@ record KeyTraits(MatchingRules rules, List<Failure> failures, boolean isHeld, bo
         // A rotation would give the new version the same attributes.
         boolean leaves = key.flag(Cka.CKA_EXTRACTABLE) || !key.flag(Cka.CKA_SENSITIVE);
         return Optional.of(Condition.ORIGIN.fails(
-                problem + ", so a copy may be outside",
+                problem + ", so a copy may exist outside the token",
                 leaves
                         ? "replace it with `ferrohsm key generate`, without --exportable"
                         : "replace it with `ferrohsm key rotate`"));

@@ -58,8 +58,8 @@ final class PeopleFailures {
                 .map(first -> Condition.CREDENTIALS.fails(
                         "a credential of "
                                 + Failure.some(token.unapprovedCredentials().keySet())
-                                + " can fetch keys, and was made without votes",
-                        "give the client a new one, and run `ferrohsm client revoke " + first.getKey() + " "
+                                + " can fetch keys, and was created without approval",
+                        "give the client a new credential, and run `ferrohsm client revoke " + first.getKey() + " "
                                 + first.getValue().get(0) + "`"));
     }
 
@@ -73,7 +73,7 @@ final class PeopleFailures {
                     failures.add(Condition.SPARE_APPROVER.fails(
                             "\"" + operation + "\" needs " + terms.quorum()
                                     + ", and there are not enough approvers for that",
-                            "add people, or lower a count"));
+                            "add approvers, or lower a \"count\" in the policy"));
                 }
             });
         }
@@ -100,7 +100,8 @@ final class PeopleFailures {
                 .filter(group -> terms.quorum().counts().containsKey(group.name()) && group.spare() == 0)
                 .map(Group::name)
                 .map(group -> Condition.SPARE_APPROVER.fails(
-                        "nobody in the group \"" + group + "\" is spare, so one lost key ends its quorum",
+                        "the group \"" + group
+                                + "\" has no spare approver, so its quorum cannot be met if one person loses their key",
                         "add a person with `ferrohsm person add NAME --group " + group + "`"))
                 .toList();
     }
@@ -118,11 +119,12 @@ final class PeopleFailures {
         if (unknown.isEmpty() || rules.covering(use).anyMatch(PeopleFailures::admitsOnlyNames)) {
             return Optional.empty();
         }
-        return Optional.of(Condition.SHARED_PIN.fails(
-                "an approver (" + Failure.some(unknown)
-                        + ") could ask under the shared user PIN, and then vote on that request",
-                "list who may ask by name in " + PolicyFailures.asking(rules, use)
-                        + ", such as \"accounts\": [\"client:ci\"], or record each approver's account"));
+        return Optional.of(
+                Condition.SHARED_PIN.fails(
+                        "an approver (" + Failure.some(unknown)
+                                + ") could open a request with the shared user PIN, and then vote on that request",
+                        "list the permitted requesters by name in " + PolicyFailures.asking(rules, use)
+                                + ", such as \"accounts\": [\"client:ci\"], or record each approver's operating system account"));
     }
 
     /** Whoever uses a listed account can ask under the shared PIN, and may be an approver. */

@@ -60,8 +60,8 @@ public final class PolicyFailures {
     static Optional<Failure> of(Profile profile) {
         return profile == Profile.COMPAT
                 ? Optional.of(Condition.PROFILE.fails(
-                        "the token has the profile compat, which protects no key from the user PIN",
-                        "create a token with the profile default or strict, and a new key in it"))
+                        "the token has the profile compat, in which the user PIN can be enough to extract a key",
+                        "create a token with the profile default or strict, and generate a new key in it"))
                 : Optional.empty();
     }
 
@@ -71,14 +71,14 @@ public final class PolicyFailures {
         if (!policy.administersEverything()) {
             failures.add(
                     Condition.VERSION.fails(
-                            "under version 1 of the policy, whoever writes to the store can put back an older PIN, client or credential"));
+                            "under version 1 of the policy, whoever can write to the store can roll back a PIN, client or credential unnoticed"));
             failures.add(Condition.OWNER_PINS.fails(
                     "under version 1 of the policy, the SO chooses other people's PINs, and can log in as them",
                     Failure.UPGRADE));
         }
         if (!policy.administersEverything() && signsUnderQuorum(policy)) {
             failures.add(Condition.FORMAT.fails(
-                    "under version 1 of the policy, the approval of one format of signature can yield another",
+                    "under version 1 of the policy, an approval for one signature format can be misused to get a signature in another",
                     Failure.UPGRADE));
         }
         List<GovernedOperation> others = new ArrayList<>();
@@ -144,7 +144,7 @@ public final class PolicyFailures {
         if (!open.isEmpty()) {
             failures.add(Condition.OPERATIONS.fails(
                     Failure.quoted(open) + " can happen without approval",
-                    "add a rule that denies that, or has \"approvals\""));
+                    "add a rule that denies that, or that requires \"approvals\" for it"));
         }
         selection(rules, uses).ifPresent(failures::add);
         for (GovernedOperation operation : rules.underQuorum()) {
@@ -182,9 +182,10 @@ public final class PolicyFailures {
                 .filter(use -> !ways.isEmpty() && rules.terms(use).isPresent() && !rules.asksByTag(use))
                 .findFirst()
                 .map(use -> Condition.SELECTION.fails(
-                        asking(rules, use) + " does not select by a tag, so it does not follow a key through "
+                        asking(rules, use)
+                                + " does not select by a tag, so it does not cover a copy or a new key that is made with "
                                 + Failure.quoted(ways),
-                        "select the keys by a tag, or deny that"));
+                        "select the keys by a tag, or add a rule that denies those operations"));
     }
 
     private static List<Failure> quorum(String whose, ApprovalTerms terms) {
@@ -196,7 +197,7 @@ public final class PolicyFailures {
         if (glass != null && glass.quorum().persons() < 2) {
             failures.add(Condition.QUORUM.fails(
                     "in an emergency, one person is enough for " + whose,
-                    "raise the \"count\" of its \"break-glass\" to 2, or remove that"));
+                    "raise the \"count\" of its \"break-glass\" to 2, or remove \"break-glass\""));
         }
         return failures;
     }

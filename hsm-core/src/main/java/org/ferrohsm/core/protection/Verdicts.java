@@ -166,7 +166,7 @@ final class Verdicts {
         if (policy.quorums().containsValue(true)) {
             all.add("whether the service shows the true request to those who vote with passkeys");
         }
-        all.add("whether the forge limits who starts a job");
+        all.add("whether GitHub or GitLab limits who starts a CI job");
         all.add("whether programs pin the public key");
         if (keys.stream().anyMatch(KeyTraits::isHeld)) {
             all.add("what a KMIP client does with a key that it has fetched");

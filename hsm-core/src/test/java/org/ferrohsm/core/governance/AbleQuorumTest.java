@@ -73,9 +73,15 @@ class AbleQuorumTest {
 
     private void against(Voter thief, Runnable change) {
         UUID request = refused(change);
-        assertFault(Fault.FUNCTION_REJECTED, () -> governed.vote(request, thief, Verdict.DENY), "nobody can stop");
+        assertFault(
+                Fault.FUNCTION_REJECTED,
+                () -> governed.vote(request, thief, Verdict.DENY),
+                "an approver cannot deny or revoke");
         governed.approve(request, governed.olga);
-        assertFault(Fault.FUNCTION_REJECTED, () -> governed.vote(request, thief, Verdict.REVOKE), "nobody can stop");
+        assertFault(
+                Fault.FUNCTION_REJECTED,
+                () -> governed.vote(request, thief, Verdict.REVOKE),
+                "an approver cannot deny or revoke");
         change.run();
     }
 

@@ -243,7 +243,10 @@ class TimeResetTest {
         assertEquals(RequestState.SUPERSEDED, governed.request(waiting).state());
         assertNotEquals(granted, refused(() -> governed.sign(user, release, "granted")));
         UUID again = refused(() -> governed.sign(user, release, "urgent"));
-        assertFault(Fault.FUNCTION_REJECTED, () -> governed.approve(again, governed.olga), "waited long enough");
+        assertFault(
+                Fault.FUNCTION_REJECTED,
+                () -> governed.approve(again, governed.olga),
+                "waited for the rule's break-glass delay");
     }
 
     @Test

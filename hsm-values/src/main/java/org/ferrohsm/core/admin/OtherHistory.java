@@ -36,7 +36,7 @@ public record OtherHistory(
         public void requirePossible(boolean canBeTaken, List<String> obstacles) {
             if (this != SET_ASIDE && !canBeTaken) {
                 throw Fault.ACTION_PROHIBITED.because(
-                        "nothing of the other history can be taken. If a place is away, bring it back. If a restore has replaced this store, switch it off."
+                        "nothing of the other history can be taken. If a backup place is unreachable, make it reachable and try again. If a restore has replaced this store, switch this machine off."
                                 + " Only if that history is lost or was a test, run `ferrohsm store resume --set-aside`");
             }
             if (this == TAKE && !obstacles.isEmpty()) {

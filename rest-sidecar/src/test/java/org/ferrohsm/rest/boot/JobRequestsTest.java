@@ -110,10 +110,10 @@ class JobRequestsTest {
         Web byAnn = forge.github("actor", "Ann");
         Web.Answer waiting = sign(byAnn, "release", "AAAA").expect(202);
         String id = waiting.text("request");
-        ann.vote(id, Verdict.APPROVE).refused(403, "started a run");
-        ann.touch(id).refused(403, "started a run");
+        ann.vote(id, Verdict.APPROVE).refused(403, "started a CI run");
+        ann.touch(id).refused(403, "started a CI run");
         ann.vote(ask(forge.gitlab("user_id", "4711"), "release", "AAAA"), Verdict.APPROVE)
-                .refused(403, "started a run");
+                .refused(403, "started a CI run");
         ann.vote(ask(byAnn, "nightly", "AAAA"), Verdict.APPROVE).expect(200);
 
         bob.vote(id, Verdict.APPROVE).expect(200);
@@ -129,7 +129,7 @@ class JobRequestsTest {
         String jwt = forge.jwt(Forge.GITHUB, "repository", "acme/app", "actor", "ann");
         String login =
                 site.with("").post("/v1/auth/jwt/login", "{'jwt':'%s'}", jwt).text("auth/client_token");
-        ann.vote(ask(site.with(login), "release", "BBBB"), Verdict.APPROVE).refused(403, "started a run");
+        ann.vote(ask(site.with(login), "release", "BBBB"), Verdict.APPROVE).refused(403, "started a CI run");
     }
 
     @Test

@@ -102,7 +102,7 @@ class OverviewTest extends OverviewSite {
                 people.json().at("/groups/0").toString());
         assertEquals("true", people.text("people/0/essential"));
         assertEquals("https://hsm.example", people.text("people/0/keys/1/origin"));
-        assertTrue(problems().stream().anyMatch(text -> text.startsWith("nobody in the group \"board\" is spare")));
+        assertTrue(problems().stream().anyMatch(text -> text.startsWith("the group \"board\" has no spare approver")));
         assertTrue(all.get("/metrics")
                 .body()
                 .contains("ferrohsm_protection_gap{condition=\"spare-approver\",level=\"warning\"} 1"));

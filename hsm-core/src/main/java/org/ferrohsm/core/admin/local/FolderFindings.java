@@ -34,7 +34,7 @@ record FolderFindings(FolderApplication folder) {
                     Level.WARNING,
                     "the tokens of release 1.1.0 in " + DropInStore.OLD_FOLDER
                             + " are not migrated, so they cannot be changed",
-                    "end the programs of 1.1.0, remove any ACL from that subfolder, and list the tokens once as its owner"
+                    "stop the programs that use release 1.1.0, remove any ACL from that subfolder, and list the tokens once as its owner"
                             + " or as root, with write access and room on the disk"));
         }
         Map<UUID, Long> slots = new HashMap<>();

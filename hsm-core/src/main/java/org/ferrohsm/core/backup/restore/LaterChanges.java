@@ -217,21 +217,25 @@ public final class LaterChanges {
         }
         long more = count() - additions.size() - others.size();
         if (more > 0) {
-            lines.add("  and " + more + " more. To see all, restore the whole place with --trial --json, and give its"
-                    + " oldLog to `ferrohsm audit show --changes --from " + first + " --file`.");
+            lines.add("  and " + more
+                    + " more. To see all, restore the whole place with --trial --json, and give the file in the output's field oldLog to `ferrohsm audit show --changes --from "
+                    + first + " --file`.");
         }
         if (!until.equals(Until.END) && (withinLimit > 0 || (until.isTime() && hasGap() && !read.get(0)))) {
-            lines.add("Left out, although they are not after " + until + ": "
-                    + (withinLimit > 0 ? withinLimit + " of these changes" : "any changes from record " + first + " on")
-                    + ". A restore ends with a whole file, and no usable one ends nearer to the limit. Its chain may"
-                    + " have been deleted.");
+            lines.add(
+                    "Left out, although they are not after " + until + ": "
+                            + (withinLimit > 0
+                                    ? withinLimit + " of these changes"
+                                    : "any changes from record " + first + " on")
+                            + ". A restore can only stop at the end of a backup file, and no usable file ends nearer to that limit. The backup chain with such a file may have been deleted.");
         }
         if (until.isTime()) {
             clockJump().ifPresent(lines::add);
         }
         if (!isComplete()) {
-            lines.add("Later changes may be unlisted: "
-                    + (unread.isEmpty() ? "no chain has record " + (first + read.nextClearBit(0)) : unread) + ".");
+            lines.add("There may be later changes that are not listed: "
+                    + (unread.isEmpty() ? "no backup chain has record " + (first + read.nextClearBit(0)) : unread)
+                    + ".");
         }
         lines.add("After the restore, " + recovery(place) + ".");
         return lines;

@@ -145,8 +145,9 @@ public final class PlaceReader {
                 .filter(why -> leftOut.stream().noneMatch(why::equals))
                 .toList();
         if (!unreadable.isEmpty()) {
-            warnings.add(unreadable.get(unreadable.size() - 1) + ", so nothing shows whether its chain has other keys"
-                    + (unreadable.size() > 1 ? ". Chains with such files: " + unreadable.size() : ""));
+            warnings.add(
+                    unreadable.get(unreadable.size() - 1) + ", so its backup chain may have keys that are not restored"
+                            + (unreadable.size() > 1 ? ". Chains with such files: " + unreadable.size() : ""));
         }
         UnfinishedFiles.describe(place, best.name()).ifPresent(warnings::add);
         if (until.isTime()) {
@@ -460,7 +461,7 @@ public final class PlaceReader {
             }
         }
         throw Fault.ARGUMENTS_BAD.because("the place " + place.name()
-                + " has two histories: the store was copied or put back, and each may have keys that the other lacks. Choose with --log "
+                + " has two histories: the store was copied or rolled back, and each history may have keys that the other lacks. Choose with --log "
                 + longest.copy.name() + " (" + own + ")"
                 + rivals.among(named).stream()
                         .map(name -> " or --log " + name + " (" + rivals.open().get(name) + ")")
@@ -491,7 +492,7 @@ public final class PlaceReader {
         warnings.addAll(rivals.passedOver());
         rivals.open()
                 .forEach((name, what) -> warnings.add(
-                        "the chain " + name + " has another history (" + what + "), which is not restored"));
+                        "the backup chain " + name + " has another history (" + what + "), which is not restored"));
         return new Chosen(
                 chosen.copy,
                 chosen.leftOut,

@@ -115,7 +115,8 @@ record Rivals(
                                 .isPresent()) {
                     rivals.open.putIfAbsent(name, why);
                 } else if (lineage.isPresent() && !name.equals(copy.name())) {
-                    rivals.passedOver.add("nothing shows whether the chain " + name + " has other keys: " + why);
+                    rivals.passedOver.add("the backup chain " + name
+                            + " cannot be checked, and may have keys that are not restored: " + why);
                 }
             }
             if (!setAside.isEmpty()) {
@@ -149,16 +150,18 @@ record Rivals(
                 .filter(branch -> branch.changes().stream()
                         .map(record -> record.event().token())
                         .anyMatch(token -> token != null && !tokens.contains(token)))
-                .forEach(branch -> open.put(
-                        branch.chains().get(0).chain(),
-                        describe(branch) + "; the other has decided on it, but lacks one of its tokens"));
+                .forEach(
+                        branch -> open.put(
+                                branch.chains().get(0).chain(),
+                                describe(branch)
+                                        + "; the other history has taken it over or set it aside, but lacks one of its tokens"));
         baseline.known().values().stream()
                 .filter(end ->
                         end.kind() == ChainEnd.Kind.SET_ASIDE && found.damaged().contains(end.chain()))
                 .filter(end -> end.chain().startsWith(baseline.log().toString()))
                 .forEach(end -> open.putIfAbsent(
                         end.chain(),
-                        "the other has decided on it, but a damaged or missing file may hide further tokens"));
+                        "the other history has set it aside, but a damaged or missing file may hide further tokens"));
     }
 
     /**
@@ -169,11 +172,11 @@ record Rivals(
         String chains = branches.stream()
                 .filter(branch -> ends.stream().anyMatch(branch::contains))
                 .limit(MOST_NAMED)
-                .map(branch -> ". To restore the one of " + branch.writer() + " instead, use --log "
+                .map(branch -> ". To restore the history of " + branch.writer() + " instead, use --log "
                         + branch.chains().get(0).chain())
                 .collect(Collectors.joining());
-        return "this store has set another history aside, or a part of it, whose keys are not restored:"
-                + " `ferrohsm backup show` lists those that the place has" + chains;
+        return "this store has set another history aside, in whole or in part, and the keys that were set aside are not restored: `ferrohsm backup show` lists those that the backup place has"
+                + chains;
     }
 
     private static Baseline baseline(ChainCopy copy, Stretch log, Optional<Lineage> lineage, List<LogFork> forks) {

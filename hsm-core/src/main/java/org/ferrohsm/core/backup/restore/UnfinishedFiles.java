@@ -57,7 +57,7 @@ final class UnfinishedFiles {
         }
         return found.isEmpty()
                 ? Optional.empty()
-                : Optional.of("the chain " + place.name() + "/" + found.last() + " is unfinished"
+                : Optional.of("the backup chain " + place.name() + "/" + found.last() + " is unfinished"
                         + (found.size() > 1 ? ", like " + (found.size() - 1) + " more" : "")
                         + ". If this place is a copy, the original may have later keys: copy it again");
     }

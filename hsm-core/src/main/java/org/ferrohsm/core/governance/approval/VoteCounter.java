@@ -79,7 +79,8 @@ public final class VoteCounter {
     private static void requireTimely(Request request, Vote vote, Approver approver, boolean emergency) {
         if (!emergency && vote.verdict() == Verdict.APPROVE && !isAmong(request.quorum(), approver)) {
             throw Fault.FUNCTION_REJECTED.because(
-                    approver.name() + " can only approve in an emergency, after the request has waited long enough");
+                    approver.name()
+                            + " can only approve in an emergency, after the request has waited for the rule's break-glass delay");
         }
     }
 
@@ -145,16 +146,16 @@ public final class VoteCounter {
                     .isPresent();
             return Optional.of(
                     hasStarted
-                            ? "whoever started a run cannot approve its requests"
+                            ? "whoever started a CI run cannot approve its requests"
                             : "requesters cannot approve their own requests");
         }
         Emergency emergency = request.emergency();
         if (!isAmong(request.quorum(), approver) && (emergency == null || !isAmong(emergency.quorum(), approver))) {
-            return Optional.of("this takes " + request.quorum());
+            return Optional.of("they are in no group that decides this request, which needs " + request.quorum());
         }
         Assertion assertion = vote.assertion();
         if (approver.hasPasskey() != (assertion != null)) {
-            return Optional.of("it does not match the kind of key");
+            return Optional.of("it was cast with a passkey although a key file is enrolled, or the reverse");
         }
         if (assertion != null) {
             return request.passkeys() && isAmong(request.quorum().parts().get(0), approver)

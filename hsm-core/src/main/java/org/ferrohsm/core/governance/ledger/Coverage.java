@@ -193,9 +193,9 @@ public final class Coverage implements TokenStates {
         List<String> names = tx.entryNames(token);
         Optional<GovernanceState> book = ledger.unconfirmed(tx, token);
         if (book.map(state -> state.changes() < change).orElse(change > 0 || names.contains(POLICY_ENTRY))) {
-            throw Fault.DEVICE_ERROR.because("the governance of token " + token
-                    + " has been removed or put back, and a salvage would free its keys from their rules: put the"
-                    + " newest entry " + Ledger.BOOK_ENTRY + " back, or run `ferrohsm backup restore`");
+            throw Fault.DEVICE_ERROR.because("the record of the policy, approvers and clients of token " + token
+                    + " has been removed or rolled back, so a salvage would free its keys from their rules: restore the newest version of the entry "
+                    + Ledger.BOOK_ENTRY + " in the database, or run `ferrohsm backup restore`");
         }
         List<String> parts = new ArrayList<>();
         byte[] state = stateRoot.current(tx, token);

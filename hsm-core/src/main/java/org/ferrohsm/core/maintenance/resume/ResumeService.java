@@ -65,7 +65,7 @@ public record ResumeService(ResumeParts parts) {
         other.thirds.stream()
                 .filter(third -> !other.included().contains(third))
                 .forEach(third -> lines.add(
-                        "a further history, written by " + third.writer() + ", waits for a decision of its own"));
+                        "a further history, written by " + third.writer() + ", needs a separate decision afterwards"));
         other.unknown.stream().limit(1).map(Trace::sentence).forEach(lines::add);
         other.whyUnread().ifPresent(lines::add);
         lines.addAll(parts.watch().unread());
@@ -89,7 +89,7 @@ public record ResumeService(ResumeParts parts) {
         if (!found.olderNodes().isEmpty()) {
             throw Fault.ACTION_PROHIBITED.because(
                     "the node " + found.olderNodes().get(0)
-                            + " is too old to go on after another history: stop it, and upgrade it");
+                            + " runs release 1.1.0 or earlier, which cannot continue after another history: stop it, and upgrade it");
         }
         List<Divergence.Explained> open = found.open();
         if (open.isEmpty() && found.unknown().isEmpty()) {
@@ -201,7 +201,7 @@ public record ResumeService(ResumeParts parts) {
             if (plan.needsOtherVotes() && other.whyUnread().isPresent()) {
                 throw Fault.ACTION_PROHIBITED.because(
                         "the other history has changed the policy or the approvers of " + plan.title()
-                                + ", so votes here are not enough while its chain cannot be read: mend the chain, or restore (docs/runbooks/history.md)");
+                                + ", so the votes of this store's approvers are not enough while that history's backup chain cannot be read: repair that backup chain, or restore the history that you want to keep (docs/runbooks/history.md)");
             }
             if (plan.needsLogin() && login(plan, logins).isEmpty()) {
                 throw Fault.USER_NOT_LOGGED_IN.because(

@@ -194,7 +194,7 @@ class PlaceRestoreTest {
 
         Node machine = store.newMachine();
         String said = machine.run("backup restore {}", store.place).succeeded().text();
-        assertTrue(said.contains("knows no later record") && said.contains("Do not restart a KMIP client"), said);
+        assertTrue(said.contains("shows no later audit record") && said.contains("Do not restart a KMIP client"), said);
         Path oldLog = files(machine.file(".local/share/ferrohsm/anchors")).get(0);
         machine.run("audit verify --file {} --anchor {}", oldLog, store.anchor).succeeded();
         assertEquals(List.of("b", "c"), labels(machine));

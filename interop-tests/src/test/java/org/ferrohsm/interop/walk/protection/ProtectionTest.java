@@ -47,7 +47,7 @@ class ProtectionTest extends ReleaseServerFixture {
             case DAEMON_ACCOUNT ->
                 new Case(
                         () -> server.restart("4243, 4244", "root", "= 4244", "= 4242"),
-                        "the store belongs to the account that calls it",
+                        "programs run under the account that owns the store",
                         server::restart);
             case SERVICE_ACCOUNT -> new Case(this::connectAsService, "the HTTP service runs as", server::restart);
             case PRIVATE_FILES -> new Case(() -> sealMode("rw-r-----"), "chmod", () -> sealMode("rw-------"));
@@ -90,12 +90,12 @@ class ProtectionTest extends ReleaseServerFixture {
                 amending(
                         TWO, "{\"group\": \"release\", \"count\": 1}", "one person is enough for the rule \"release\"");
             case SPARE_APPROVER ->
-                amending(TWO, "{\"group\": \"release\", \"count\": 3}", "nobody in the group \"release\" is spare");
+                amending(TWO, "{\"group\": \"release\", \"count\": 3}", "the group \"release\" has no spare approver");
             case SHARED_PIN ->
                 amending(
                         ReleaseServer.ACCOUNTS + PASSKEYS,
                         "\"run-starter\": \"deny\", " + PASSKEYS,
-                        "(ann, bob, eve) could ask");
+                        "(ann, bob, eve) could open a request");
             case EACH_USE ->
                 amending(ReleaseServer.SAME_SIGNATURE, "\"activation\": {\"uses\": 5}", "remove its \"activation\"");
             case OPERATIONS ->

@@ -56,7 +56,7 @@ class VerdictTest extends ReleaseServerFixture {
         assertTrue(
                 answer.result()
                         .matches(
-                                "(?s).*\nrelease: NOT protected\n  - the log has no anchor[^\n]*\nFerroHSM cannot check [^\n]*\n"),
+                                "(?s).*\nrelease: NOT protected\n  - the audit log has no anchor[^\n]*\nFerroHSM cannot check [^\n]*\n"),
                 answer.text());
     }
 
@@ -91,7 +91,7 @@ class VerdictTest extends ReleaseServerFixture {
 
         String said = server.node.run("doctor" + USER).result();
 
-        assertTrue(said.contains("could ask under the shared user PIN"), said);
+        assertTrue(said.contains("could open a request with the shared user PIN"), said);
     }
 
     @Test

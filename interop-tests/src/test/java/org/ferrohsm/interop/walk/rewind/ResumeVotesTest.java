@@ -78,7 +78,7 @@ class ResumeVotesTest extends WithSnapshots {
     @Test
     void a_rewind_to_before_the_first_policy_does_not_drop_it() {
         lose(() -> govern(QUORUM));
-        assertRefused("not enough there", resume("--set-aside"));
+        assertRefused("among that history's approvers, and the votes so far are not enough", resume("--set-aside"));
         assertWaits(sign("old"));
 
         resume("").succeeded();
@@ -97,7 +97,7 @@ class ResumeVotesTest extends WithSnapshots {
 
         Answer waiting = resume("--set-aside");
         approve("bob", waiting);
-        assertRefused("not enough there", resume("--set-aside"));
+        assertRefused("among that history's approvers, and the votes so far are not enough", resume("--set-aside"));
         assertWaits(generate("later"));
 
         vote("revoke", "ann", waiting);
