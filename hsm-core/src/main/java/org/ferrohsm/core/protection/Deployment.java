@@ -77,7 +77,7 @@ public record Deployment(
     private Optional<Failure> daemon(People people) {
         if (!servesOthers) {
             return Optional.of(Condition.DAEMON_ACCOUNT.fails(
-                    "programs run under the account that owns the store, so they can read its files and bypass the policy",
+                    "programs run under the account that owns the store, so they can bypass the policy by reading the store's files",
                     "run the machine's daemon under an account of its own, and list its users in daemon.allow"));
         }
         String remedy =
