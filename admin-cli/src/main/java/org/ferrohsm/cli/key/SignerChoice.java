@@ -29,7 +29,7 @@ final class SignerChoice {
         this.signers = signers;
     }
 
-    /** A label, with or without a version's number. For OpenPGP, it can also be a fingerprint. */
+    /** A label, with or without a version's number. For OpenPGP, it can also be a fingerprint. An id names one version. */
     Candidates byLabel(KeyChoice key, boolean isOpenPgp) {
         String name = key.name().orElse("");
         OpenPgpName fingerprint = new OpenPgpName(name);
@@ -41,10 +41,10 @@ final class SignerChoice {
             return new Candidates(name, () -> List.of(numbered.get()), numbered::get);
         }
         Signer current = signers.current(key);
-        return new Candidates(name, () -> versionsOf(current), () -> current);
+        return new Candidates(name, () -> key.isById() ? List.of(current) : versionsOf(current), () -> current);
     }
 
-    /** The versions under a key's label. A key that was chosen by its id can be an older version or have no label, and then stands alone. */
+    /** The versions under a key's label, or the key alone if its label is no key's name. */
     private List<Signer> versionsOf(Signer key) {
         List<Signer> versions = signers.versions(key.label());
         return versions.isEmpty() ? List.of(key) : versions;

@@ -340,6 +340,19 @@ class EmbeddedSignaturesTest extends SignedFilesFixture {
                 "no such key as \"each-rsa \"");
     }
 
+    @Test
+    void an_id_names_one_version_whatever_the_certificate_says() throws IOException {
+        String generate = "key generate --type ec:P-256 --label twice --yes --id {}";
+        node.asUser(generate, "a1").succeeded();
+        node.asUser("cert self-sign twice --subject CN=Acme --purpose code --out {}", pem("a1"))
+                .succeeded();
+        approved(() -> node.asUser(generate, "a2")).succeeded();
+        Path app = write("twice.jar", jar("a", "text"));
+        String line = "key sign --id {} --format jar --certificate {} --files {}";
+        refused(node.asUser(line, "a2", pem("a1"), app), "is not the public key of");
+        node.asUser(line, "a1", pem("a1"), app).succeeded();
+    }
+
     private Path plan(String steps) throws IOException {
         return file(
                 "signing.json",
