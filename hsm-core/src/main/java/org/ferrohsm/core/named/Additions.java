@@ -78,13 +78,8 @@ final class Additions {
     void generate(Material material, boolean replacing) {
         next.begin(replacing);
         bind(material);
-        AttributeValue tags = material.secret().get(PolicyTags.ATTRIBUTE);
         boolean isExportable = AttributeValue.of(true).equals(material.secret().get(Cka.CKA_EXTRACTABLE));
-        next.describe(
-                isExportable ? "generated as exportable" : "generated",
-                tags == null
-                        ? AttributeSet.EMPTY
-                        : AttributeSet.builder().put(PolicyTags.ATTRIBUTE, tags).build());
+        next.describe(isExportable ? "generated as exportable" : "generated", expected(material));
         if (draft.isPreview) {
             announce();
             return;
@@ -100,6 +95,23 @@ final class Additions {
         if (made.size() > 1) {
             event.detail("public-key", made.get(0).id().toString());
         }
+    }
+
+    /**
+     * Returns the class, tags and uses of a key that is to be generated. They come from its template, because a preview
+     * generates no key. A use that the template leaves open counts as permitted, unless only a KEM has it.
+     */
+    private static AttributeSet expected(Material material) {
+        AttributeSet.Builder key = AttributeSet.builder()
+                .put(Cka.CKA_CLASS, material.open().isPresent() ? Cko.CKO_PRIVATE_KEY : Cko.CKO_SECRET_KEY)
+                .put(Cka.CKA_SIGN, true)
+                .put(Cka.CKA_DECRYPT, true)
+                .put(Cka.CKA_DERIVE, true);
+        for (long type :
+                List.of(PolicyTags.ATTRIBUTE, Cka.CKA_SIGN, Cka.CKA_DECRYPT, Cka.CKA_DERIVE, Cka.CKA_DECAPSULATE)) {
+            Optional.ofNullable(material.secret().get(type)).ifPresent(value -> key.put(type, value));
+        }
+        return key.build();
     }
 
     void create(Material material, NamedChange change) {

@@ -158,17 +158,17 @@ final class NewVersion {
                             Restrictions.withTags(asked, inherited),
                             (all, former) -> Restrictions.withTags(all, PolicyTags.of(former)));
             detail = ", " + origin + " with " + KeyWording.retagging(AttributeSet.EMPTY, tagged);
-            draft.policy.ifPresent(active -> draft.replaced.ifPresent(
-                    replaced -> warnOfFreeUses(active.policy(), replaced, PolicyTags.of(tagged))));
+            draft.policy.ifPresent(active -> warnOfFreeUses(active.policy(), tagged));
         }
     }
 
-    /** Tells approvers which uses of the replaced version would need no approval with the new version's tags. */
-    private void warnOfFreeUses(PolicyDocument policy, HsmObject replaced, Set<String> tags) {
-        KeyFacts before = GovernedAction.facts(replaced);
-        policy.openUses(new KeyFacts(tags, replaced.objectClass(), key.name()))
-                .filter(use -> replaced.attributes().flag(use.use().orElseThrow()))
-                .filter(use -> policy.openUses(before).noneMatch(use::equals))
+    /** Tells approvers which uses of the new version need no approval, although they do with an earlier version. */
+    private void warnOfFreeUses(PolicyDocument policy, AttributeSet added) {
+        policy.openUses(new KeyFacts(PolicyTags.of(added), added.number(Cka.CKA_CLASS, -1), key.name()))
+                .filter(use -> added.flag(use.use().orElseThrow()))
+                .filter(use -> key.versions().stream()
+                        .anyMatch(earlier -> policy.openUses(GovernedAction.facts(earlier.key()))
+                                .noneMatch(use::equals)))
                 .forEach(use -> draft.remarks.add("the policy lets the new version " + use + " WITHOUT approval"));
     }
 

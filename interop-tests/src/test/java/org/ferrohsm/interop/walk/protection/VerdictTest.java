@@ -137,9 +137,11 @@ class VerdictTest extends ReleaseServerFixture {
         server.amend(RULES, RULES + rule("ca", "tags", "\"sign\", \"destroy\""));
         String generate = "key generate --type ed25519 --label root" + USER;
         server.approved(generate + " --tags ca");
+        server.approved("key generate --type rsa:2048 --usage unwrap --label root --tags ca" + USER);
         server.node.run(generate + " --tags ca");
         assertFalse(server.run("approval list --json").result().contains("WITHOUT approval"));
-        server.node.run(generate);
+        Answer untagged = server.node.run(generate);
+        assertEquals(17, untagged.code(), untagged.text());
         String said = server.run("approval list --json").result();
         assertTrue(said.contains("the policy lets the new version sign WITHOUT approval"), said);
     }
