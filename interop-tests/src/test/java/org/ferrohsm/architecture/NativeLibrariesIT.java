@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,6 +15,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,6 +29,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
 import org.ferrohsm.interop.fixture.Home;
 import org.ferrohsm.interop.fixture.Outcome;
@@ -185,6 +188,19 @@ class NativeLibrariesIT {
             if (row.notices().startsWith("licences/")) {
                 assertTrue(row.notices().endsWith("-" + row.version() + ".txt"), "copy the notices of " + row.text());
             }
+        }
+    }
+
+    @Test
+    void the_jar_for_embedded_tokens_has_the_notices_of_its_engine() throws IOException {
+        String notices = ROWS.stream()
+                .filter(row -> row.name().equals("AWS-LC") && !row.artifact().equals("-"))
+                .findFirst()
+                .orElseThrow()
+                .notices();
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(LIB.resolve("java"), "ferrohsm-embedded-*.jar");
+                ZipFile jar = new ZipFile(jars.iterator().next().toFile())) {
+            assertNotNull(jar.getEntry("META-INF/" + notices), notices);
         }
     }
 
