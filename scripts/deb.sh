@@ -131,6 +131,6 @@ echo "module: /usr/lib/$triplet/softhsm/libsofthsm2.so" >"$dropin/usr/share/p11-
 replaced='softhsm2, libsofthsm2, softhsm2-common, softhsm'
 finish ferrohsm-softhsm2 "ferrohsm (= $version), libssl3, libc6 (>= 2.34), adduser" "software HSM: drop-in for SoftHSM2" \
     "Provides: $(echo "$replaced" | sed 's/,/ (= 2.6.1),/g') (= 2.6.1)" "Conflicts: $replaced" "Replaces: $replaced" <<END
-Puts FerroHSM's softhsm2-util and libsofthsm2.so at SoftHSM2's paths, so that test suites run on FerroHSM unchanged. Its tokens are for
-tests: they protect no key from its PIN. It neither shows nor changes the tokens that SoftHSM2 has made.
+Puts FerroHSM's softhsm2-util and libsofthsm2.so at SoftHSM2's paths, so that test suites run on FerroHSM unchanged. Use it only for
+tests: a token's PIN can be enough to extract its keys. It neither shows nor changes the tokens that SoftHSM2 has made.
 END

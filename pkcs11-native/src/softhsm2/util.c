@@ -15,7 +15,7 @@
 #define KEEP_SECONDS 5
 
 static const char usage[] = "Usage: softhsm2-util ACTION [OPTIONS]\n"
-    "FerroHSM's drop-in for SoftHSM2. Its tokens are for tests: they protect no key from its PIN.\n"
+    "FerroHSM's drop-in for SoftHSM2. Use it only for tests: a token's PIN can be enough to extract its keys.\n"
     "\n"
     "Actions:\n"
     "  --show-slots         lists the slots and their tokens\n"
@@ -155,7 +155,7 @@ static bool act(enum action action, CK_FUNCTION_LIST_PTR p11, const struct optio
     }
     /* Scripts that read both streams expect SoftHSM2's lines alone. */
     if (action == INITIALISE && options->module == NULL && isatty(STDERR_FILENO)) {
-        fputs("This is FerroHSM's drop-in for SoftHSM2. Its tokens are for tests: they protect no key from its PIN.\n", stderr);
+        fputs("This is FerroHSM's drop-in for SoftHSM2. Use it only for tests: a token's PIN can be enough to extract its keys.\n", stderr);
     }
     return tokens_choose(p11, options, &slot) && (action == IMPORT ? import_file(p11, slot, options) : tokens_initialise(p11, slot, options));
 }

@@ -84,7 +84,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: A place of backup.to is on the store's own file system, so one failure would take both. Name another.
+          summary: A place of backup.to is on the store's own file system, so one disk failure would destroy both the store and these backups. Add a place on another disk.
       # The second half is for a client that asks before the first scrape, as after a restore.
       - alert: FerroHsmKmipKeyMissing
         expr: >-
