@@ -68,6 +68,19 @@ class PersonTasksTest extends EverydayFixture {
     }
 
     @Test
+    void a_replaced_key_stays_its_owners_and_approvers_are_warned_if_it_does_not() throws IOException {
+        setUpServer();
+        String spare = "approver enroll spare --public @/fay.key.pub --group release";
+        task(spare + " --person ann");
+
+        task(spare + ",admins");
+
+        assertEquals(List.of("ann", "bob", "cy", "ann"), column("approver list", "person"));
+        exits(17, spare + " --person fay" + SO);
+        assertHas(exits(0, "approval list --json").out(), "ann has another key, and gets TWO votes");
+    }
+
+    @Test
     void groups_in_a_policy_of_version_2_admit_nobody_and_apply_says_so() throws IOException {
         writeSetup("--signs files,git");
         edit("policy.json", "\"ferrohsm-policy\": 3", "\"ferrohsm-policy\": 2");

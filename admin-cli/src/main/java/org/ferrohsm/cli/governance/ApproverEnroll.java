@@ -68,7 +68,8 @@ public final class ApproverEnroll extends Verb {
     @Option(
             names = "--person",
             paramLabel = "PERSON",
-            description = "the person who owns the key (default: NAME); several keys of one person count as one vote")
+            description =
+                    "the person who owns the key (default: its present owner, or NAME for a new key); several keys of one person count as one vote")
     @Nullable
     String person;
 
@@ -97,12 +98,11 @@ public final class ApproverEnroll extends Verb {
             invocation.remark("This is the " + Passkey.describe(key)
                     + ". Check with its owner that the page showed the same fingerprint.");
         }
-        PersonKey approver =
-                new PersonKey(name, person == null ? name : person, key, groups, List.copyOf(theirs), allow);
         try (Hsm hsm = invocation.open()) {
             Token token = choice.in(hsm);
             Session session = pin.login(invocation, hsm, token);
             UnknownNames.checkGroups(invocation, hsm, session, groups);
+            PersonKey approver = new PersonKey(name, owner(hsm, session), key, groups, List.copyOf(theirs), allow);
             hsm.admin().people().enroll(session.handle(), List.of(approver));
         }
         invocation
@@ -115,5 +115,21 @@ public final class ApproverEnroll extends Verb {
                                 + ".",
                         Map.of("approver", name));
         return ExitCode.OK;
+    }
+
+    /** Returns the key's person. A replaced key stays its owner's, or a person with two keys would get two votes. */
+    private String owner(Hsm hsm, Session session) {
+        if (person != null) {
+            return person;
+        }
+        String owner = hsm.admin().people().keys(session.handle()).stream()
+                .filter(present -> present.name().equals(name))
+                .map(PersonKey::person)
+                .findFirst()
+                .orElse(name);
+        if (!owner.equals(name)) {
+            invocation.remark(name + " stays a key of " + owner + ". To give it to another person, add --person.");
+        }
+        return owner;
     }
 }
