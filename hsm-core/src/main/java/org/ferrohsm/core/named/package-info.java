@@ -12,6 +12,7 @@
  * <p>A <em>change by name</em> is one that goes through {@link org.ferrohsm.core.named.NamedKeys}. A PKCS#11 call
  * changes single objects instead. The <em>administration</em> is the policy's quorum for administrative changes. A key
  * is <em>protected</em> if the policy can demand approvals for it, and the policy then guards its name and CKA_ID too.
+ * An object is <em>foreign</em> if it has such a name or CKA_ID, but does not belong to that key.
  */
 @NullMarked
 package org.ferrohsm.core.named;

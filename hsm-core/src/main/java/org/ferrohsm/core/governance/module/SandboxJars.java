@@ -21,7 +21,7 @@ import org.ferrohsm.platform.UnpackedFiles;
  * jar are copied to temporary files.
  */
 final class SandboxJars implements AutoCloseable {
-    /** The resource prefix under which the class loader of ferrohsm-embedded provides the nested jars, by number. */
+    /** The class loader of ferrohsm-embedded provides each nested jar as a resource: this prefix and the jar's index. */
     private static final String NESTED = "META-INF/ferrohsm/sandbox/";
 
     /** One class from each jar, by which the jar is located. These classes are not loaded in this process. */
