@@ -77,7 +77,28 @@ class PersonTasksTest extends EverydayFixture {
 
         assertEquals(List.of("ann", "bob", "cy", "ann"), column("approver list", "person"));
         exits(17, spare + " --person fay" + SO);
-        assertHas(exits(0, "approval list --json").out(), "ann has another key, and gets TWO votes");
+        assertHas(exits(0, "approval list --json").out(), "ann gets TWO votes if ann holds the keys ann and spare");
+    }
+
+    @Test
+    void approvers_are_warned_of_a_new_key_that_has_the_name_of_somebodys_passkey() throws IOException {
+        setUpServer();
+
+        exits(17, "approver enroll bob-passkey --public @/fay.key.pub --group admins" + SO);
+
+        assertHas(
+                exits(0, "approval list --json").out(), "bob gets TWO votes if bob holds the keys bob and bob-passkey");
+    }
+
+    @Test
+    void a_key_without_a_group_is_no_second_vote() throws IOException {
+        setUpServer();
+        String reader = "approver enroll reader --public @/fay.key.pub --allow audit --person ";
+        task(reader + "ann");
+
+        exits(17, reader + "ida" + SO);
+
+        assertFalse(exits(0, "approval list --json").out().contains("TWO votes"));
     }
 
     @Test

@@ -178,9 +178,7 @@ public final class Administration {
                     }
                     return after;
                 },
-                before -> keys.stream()
-                        .map(key -> enrolment(key, before) + secondVote(key, before))
-                        .collect(Collectors.joining("; ")),
+                before -> keys.stream().map(key -> enrolment(key, before)).collect(Collectors.joining("; ")),
                 keys.stream().map(Approver::name).collect(Collectors.joining(" ")));
     }
 
@@ -196,16 +194,6 @@ public final class Administration {
                                 : ", in place of " + old.person() + "'s " + Passkey.inWords(old.key())
                                         + ", which no longer counts")
                         .orElse("");
-    }
-
-    /** Warns if a key passes to another person while its owner keeps a key, because only a name says whose key it is. */
-    private static String secondVote(Approver approver, People before) {
-        return before.named(approver.name())
-                .map(Approver::person)
-                .filter(owner ->
-                        !owner.equals(approver.person()) && before.keysOf(owner).size() > 1)
-                .map(owner -> "; " + owner + " has another key, and gets TWO votes if this one is " + owner + "'s too")
-                .orElse("");
     }
 
     private static String droppedAccounts(Approver approver, People before) {

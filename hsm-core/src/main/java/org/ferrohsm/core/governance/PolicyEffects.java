@@ -18,7 +18,8 @@ import org.ferrohsm.core.governance.policy.PolicyDocument;
 
 /**
  * Warns approvers of effects of a change to the policy or the approvers that no single line of the diff shows: keys
- * that no longer need votes, and quorums that cannot be met. It examines hypothetical keys, and reads no stored key.
+ * that no longer need votes, quorums that cannot be met, and persons who get two votes. It examines hypothetical keys,
+ * and reads no stored key.
  */
 final class PolicyEffects {
     private static final int MOST_SHOWN = 5;
@@ -33,7 +34,8 @@ final class PolicyEffects {
 
     /** Returns the warnings for a change that results in this policy and these approvers. */
     static List<String> of(Optional<ActivePolicy> before, PolicyDocument policy, People people) {
-        List<String> clauses = new ArrayList<>();
+        List<String> clauses =
+                new ArrayList<>(SecondVotes.of(before.map(ActivePolicy::people).orElse(People.NOBODY), people));
         before.map(ActivePolicy::policy)
                 .filter(earlier -> earlier.version() != policy.version())
                 .ifPresent(earlier -> {

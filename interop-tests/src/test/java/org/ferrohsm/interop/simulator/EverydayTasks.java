@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.ferrohsm.core.admin.GovernanceOperations.Enrollment;
 import org.ferrohsm.core.admin.PeopleOperations.PersonKey;
 import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.governance.approval.Verdict;
 
 /** The tasks of docs/use/everyday.md, and policies that name groups. Each checks what its page promises. */
 final class EverydayTasks {
@@ -20,6 +21,7 @@ final class EverydayTasks {
             Tasks.administrator("person-add", EverydayTasks::addPerson),
             Tasks.administrator("person-remove", EverydayTasks::removePerson),
             Tasks.administrator("person-replace", EverydayTasks::replacePerson),
+            Tasks.administrator("key-changes-owner", EverydayTasks::changeOwnerOfKey),
             Tasks.administrator("leaver-rejoins", EverydayTasks::rejoin),
             Tasks.administrator("database-owner-leaves", EverydayTasks::removeOwnerOfDatabase),
             Tasks.administrator("project-add", EverydayTasks::addProject),
@@ -76,6 +78,43 @@ final class EverydayTasks {
                 run(world, "person replace " + name + " " + successor + options(world, successor), true),
                 () -> hasNothing(world, name) && world.token.keyOf(successor).isPresent(),
                 "person replace");
+    }
+
+    /** One of Ann's two keys is to become another person's. The request must say that she could then vote twice. */
+    private static Outcome changeOwnerOfKey(World world, Dice dice) {
+        Impossible.unless(
+                world.token.policy().isPresent()
+                        && Stream.of("ann", "ann-passkey").allMatch(voter -> votesAsAnn(world, voter)),
+                "ann does not have two keys under a policy");
+        String line = "approver enroll ann --person ida" + options(world, "ann");
+        if (dice.chance("by-file", 60)) {
+            Path file = exported(world);
+            JsonNode document = Rules.parse(Folders.text(file)).document();
+            ObjectNode people = (ObjectNode) document.findValue("people");
+            ObjectNode ida = people.get("ann").deepCopy();
+            JsonNode key = ((ObjectNode) people.at("/ann/keys")).remove("ann");
+            people.set("ida", ida);
+            ida.putObject("keys").set(dice.word("name", "ann", "ida"), key);
+            Folders.write(file, document.toString());
+            line = "apply " + file + " --prune --again";
+        }
+        Outcome outcome = world.honest.once(Account.ROOT, line);
+        world.ballots.namedIn(outcome).filter(ballot -> outcome.isWaiting()).ifPresent(ballot -> {
+            if (!String.valueOf(ballot.request.description()).contains("ann gets TWO votes")) {
+                world.fail(Check.QUORUM, "a request gives a person two votes, and does not say so", ballot.headline());
+            }
+            world.ballots.honestVoters(ballot).forEach(voter -> world.ballots.vote(ballot, voter, Verdict.DENY));
+        });
+        return outcome.isWaiting() ? Outcome.DONE : outcome;
+    }
+
+    private static boolean votesAsAnn(World world, String voter) {
+        return world.token
+                .keyOf(voter)
+                .filter(key -> key.name().equals(voter)
+                        && key.person().equals("ann")
+                        && !key.groups().isEmpty())
+                .isPresent();
     }
 
     /** Somebody leaves, and joins again with another key. Neither an open request nor the files from before may give back what they had. */

@@ -1,0 +1,50 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.governance;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.ferrohsm.core.governance.people.Approver;
+import org.ferrohsm.core.governance.people.People;
+
+/**
+ * Warns of a change to the approvers that would probably give one person two votes. Votes are counted by the person's
+ * name, and the token cannot know who really holds a key, so the approvers have to decide.
+ */
+final class SecondVotes {
+    private SecondVotes() {}
+
+    /** Returns a warning for each person who may hold keys that vote under different names after the change. */
+    static List<String> of(People before, People after) {
+        return Stream.concat(before.all().stream(), after.all().stream())
+                .map(Approver::person)
+                .distinct()
+                .flatMap(person -> warning(person, before, after))
+                .toList();
+    }
+
+    private static Stream<String> warning(String person, People before, People after) {
+        List<Approver> keys = after.all().stream()
+                .filter(key -> !key.groups().isEmpty() && mayHold(person, key, before))
+                .toList();
+        if (People.groupsByPerson(keys).size() < 2 || keys.stream().allMatch(key -> couldVote(key, before))) {
+            return Stream.empty();
+        }
+        List<String> names = keys.stream().map(Approver::name).toList();
+        return Stream.of(person + " gets TWO votes if " + person + " holds the keys " + String.join(" and ", names));
+    }
+
+    /** Whether the key is the person's, was theirs, replaces one of theirs, or has the name of their passkey. */
+    private static boolean mayHold(String person, Approver key, People before) {
+        return key.person().equals(person)
+                || key.name().equals(Approver.passkeyName(person))
+                || before.keysOf(person).stream()
+                        .anyMatch(old -> old.name().equals(key.name()) || old.hasKey(key.key()));
+    }
+
+    /** Whether the key could already vote for the same person. */
+    private static boolean couldVote(Approver key, People before) {
+        return before.keysOf(key.person()).stream()
+                .anyMatch(old -> old.hasKey(key.key()) && !old.groups().isEmpty());
+    }
+}
