@@ -77,7 +77,7 @@ class PersonTasksTest extends EverydayFixture {
 
         assertEquals(List.of("ann", "bob", "cy", "ann"), column("approver list", "person"));
         exits(17, spare + " --person fay" + SO);
-        assertHas(exits(0, "approval list --json").out(), "ann gets TWO votes if ann holds the keys ann and spare");
+        assertHas(exits(0, "approval list --json").out(), "it gives TWO votes to ann,");
     }
 
     @Test
@@ -86,8 +86,7 @@ class PersonTasksTest extends EverydayFixture {
 
         exits(17, "approver enroll bob-passkey --public @/fay.key.pub --group admins" + SO);
 
-        assertHas(
-                exits(0, "approval list --json").out(), "bob gets TWO votes if bob holds the keys bob and bob-passkey");
+        assertHas(exits(0, "approval list --json").out(), "it gives TWO votes to bob,");
     }
 
     @Test

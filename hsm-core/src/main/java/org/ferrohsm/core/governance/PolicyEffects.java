@@ -34,8 +34,7 @@ final class PolicyEffects {
 
     /** Returns the warnings for a change that results in this policy and these approvers. */
     static List<String> of(Optional<ActivePolicy> before, PolicyDocument policy, People people) {
-        List<String> clauses =
-                new ArrayList<>(SecondVotes.of(before.map(ActivePolicy::people).orElse(People.NOBODY), people));
+        List<String> clauses = new ArrayList<>();
         before.map(ActivePolicy::policy)
                 .filter(earlier -> earlier.version() != policy.version())
                 .ifPresent(earlier -> {
@@ -45,6 +44,8 @@ final class PolicyEffects {
                                 "the rules have too many tags and labels to tell of all whether they lose their votes");
                     }
                 });
+        SecondVotes.of(before.map(ActivePolicy::people).orElse(People.NOBODY), people)
+                .ifPresent(clauses::add);
         clauses.addAll(unreachable(policy, people));
         return clauses;
     }

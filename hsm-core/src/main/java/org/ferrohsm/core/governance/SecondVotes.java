@@ -3,6 +3,7 @@
 package org.ferrohsm.core.governance;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.ferrohsm.core.governance.people.Approver;
 import org.ferrohsm.core.governance.people.People;
@@ -14,24 +15,27 @@ import org.ferrohsm.core.governance.people.People;
 final class SecondVotes {
     private SecondVotes() {}
 
-    /** Returns a warning for each person who may hold keys that vote under different names after the change. */
-    static List<String> of(People before, People after) {
-        return Stream.concat(before.all().stream(), after.all().stream())
+    /**
+     * Returns one warning that names the persons who may hold keys that vote under different names after the change.
+     * Its length is limited, so that it cannot crowd other warnings out of a request.
+     */
+    static Optional<String> of(People before, People after) {
+        List<String> persons = Stream.concat(before.all().stream(), after.all().stream())
                 .map(Approver::person)
                 .distinct()
-                .flatMap(person -> warning(person, before, after))
+                .filter(person -> mayVoteTwice(person, before, after))
                 .toList();
+        return persons.isEmpty()
+                ? Optional.empty()
+                : Optional.of("it gives TWO votes to " + KeyWording.some(persons)
+                        + ", if they hold a key that it enrols for another person");
     }
 
-    private static Stream<String> warning(String person, People before, People after) {
+    private static boolean mayVoteTwice(String person, People before, People after) {
         List<Approver> keys = after.all().stream()
                 .filter(key -> !key.groups().isEmpty() && mayHold(person, key, before))
                 .toList();
-        if (People.groupsByPerson(keys).size() < 2 || keys.stream().allMatch(key -> couldVote(key, before))) {
-            return Stream.empty();
-        }
-        List<String> names = keys.stream().map(Approver::name).toList();
-        return Stream.of(person + " gets TWO votes if " + person + " holds the keys " + String.join(" and ", names));
+        return People.groupsByPerson(keys).size() > 1 && !keys.stream().allMatch(key -> couldVote(key, before));
     }
 
     /** Whether the key is the person's, was theirs, replaces one of theirs, or has the name of their passkey. */
