@@ -77,7 +77,7 @@ class PersonTasksTest extends EverydayFixture {
 
         assertEquals(List.of("ann", "bob", "cy", "ann"), column("approver list", "person"));
         exits(17, spare + " --person fay" + SO);
-        assertHas(exits(0, "approval list --json").out(), "it gives TWO votes to ann,");
+        assertHas(exits(0, "approval list --json").out(), "TWO votes", "somebody else: ann");
     }
 
     @Test
@@ -86,7 +86,7 @@ class PersonTasksTest extends EverydayFixture {
 
         exits(17, "approver enroll bob-passkey --public @/fay.key.pub --group admins" + SO);
 
-        assertHas(exits(0, "approval list --json").out(), "it gives TWO votes to bob,");
+        assertHas(exits(0, "approval list --json").out(), "TWO votes", "somebody else: bob");
     }
 
     @Test

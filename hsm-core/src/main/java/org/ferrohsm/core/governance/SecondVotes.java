@@ -27,8 +27,8 @@ final class SecondVotes {
                 .toList();
         return persons.isEmpty()
                 ? Optional.empty()
-                : Optional.of("it gives TWO votes to " + KeyWording.some(persons)
-                        + ", if they hold a key that it enrols for another person");
+                : Optional.of("each of these persons gets TWO votes if they also hold a key that this change enrols"
+                        + " for somebody else: " + KeyWording.some(persons));
     }
 
     private static boolean mayVoteTwice(String person, People before, People after) {

@@ -100,7 +100,7 @@ final class EverydayTasks {
         }
         Outcome outcome = world.honest.once(Account.ROOT, line);
         world.ballots.namedIn(outcome).filter(ballot -> outcome.isWaiting()).ifPresent(ballot -> {
-            if (!String.valueOf(ballot.request.description()).contains("TWO votes to ann")) {
+            if (!String.valueOf(ballot.request.description()).matches("(?s).*TWO votes[^;]*: ann.*")) {
                 world.fail(Check.QUORUM, "a request gives a person two votes, and does not say so", ballot.headline());
             }
             world.ballots.honestVoters(ballot).forEach(voter -> world.ballots.vote(ballot, voter, Verdict.DENY));
