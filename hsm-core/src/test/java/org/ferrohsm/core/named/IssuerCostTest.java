@@ -3,6 +3,7 @@
 package org.ferrohsm.core.named;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -42,6 +43,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Certificates in the index of values. */
 class IssuerCostTest {
+    /** With this many, a destruction reads about 175 rows. That varies by about 15 with the random shape of the hash trees. */
+    private static final int LEAVES = 600;
+
     @TempDir
     Path folder;
 
@@ -57,7 +61,7 @@ class IssuerCostTest {
             all.add(privateKey("root", root));
             all.add(certificate("unused", unused, "unused", unused));
             all.add(privateKey("unused", unused));
-            for (int i = 0; i < NamedKeyCostTest.LITTLE; i++) {
+            for (int i = 0; i < LEAVES; i++) {
                 all.add(certificate("leaf" + i, other, "ROOT", root));
             }
             NamedKeyCostTest.add(token, all);
@@ -73,8 +77,9 @@ class IssuerCostTest {
                         .certificate()
                         .orElseThrow()
                         .id();
-                NamedKeyCostTest.assertCheap(
-                        token, () -> token.named.apply(session, NamedChange.destroy(Target.named(label)), ""));
+                CountedToken.Cost cost =
+                        token.cost(() -> token.named.apply(session, NamedChange.destroy(Target.named(label)), ""));
+                assertTrue(cost.rows() < LEAVES / 2, cost.toString());
                 assertEquals(label.equals("root"), token.session.access().load(id) != null, label);
             }
         }
