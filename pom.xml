@@ -7,7 +7,7 @@
 
   <groupId>org.ferrohsm</groupId>
   <artifactId>ferrohsm</artifactId>
-  <version>1.1.0</version>
+  <version>1.2.0</version>
   <packaging>pom</packaging>
   <name>FerroHSM</name>
   <description>A software HSM: one token behind PKCS#11, JCA and a command line</description>
@@ -55,7 +55,7 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <project.build.outputTimestamp>2026-12-30T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-05T00:00:00Z</project.build.outputTimestamp>
     <ferrohsm.project.url/>
     <ferrohsm.source.url/>
     <!-- Where the tests find the JVM they run on: `make test` runs them on 17 and again on 25. -->

@@ -7,7 +7,7 @@
   <!-- No parent: whoever imports this would get the versions of everything that FerroHSM is tested with. -->
   <groupId>org.ferrohsm</groupId>
   <artifactId>ferrohsm-bom</artifactId>
-  <version>1.1.0</version>
+  <version>1.2.0</version>
   <packaging>pom</packaging>
   <name>FerroHSM BOM</name>
   <description>The versions of FerroHSM's jars that belong together</description>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>org.ferrohsm</groupId>
     <artifactId>ferrohsm</artifactId>
-    <version>1.1.0</version>
+    <version>1.2.0</version>
   </parent>
 
   <artifactId>hsm-audit</artifactId>

@@ -15,7 +15,7 @@ first() {
 
 # This folder stands for nuget.org, where somebody else has published a package of the same name and version.
 mkdir "$work/example" "$work/public"
-echo 'not our package' >"$work/public/FerroHsm.1.1.0.nupkg"
+echo 'not our package' >"$work/public/FerroHsm.1.2.0.nupkg"
 sed "s|<clear />|&<add key=\"nuget.org\" value=\"$work/public\" />|" "$here/nuget.config" >"$work/nuget.config"
 cd "$work/example"
 first xml | sed "s|/path/to/[^\"]*|$1|" >nuget.config

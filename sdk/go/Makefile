@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
 OUT := $(abspath ../../target/sdk/go)
-VERSION := v1.1.0
+VERSION := v1.2.0
 STATICCHECK := $(OUT)/bin/staticcheck
 SERVICE := ../conformance/service.py --
 RUNNER := $(OUT)/tests conformance

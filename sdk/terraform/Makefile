@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
 OUT := $(abspath ../../target/sdk/terraform)
-VERSION := 1.1.0
+VERSION := 1.2.0
 PLATFORMS ?= $(shell go env GOOS)_$(shell go env GOARCH)
 PLUGINS ?= $(HOME)/.terraform.d/plugins
 TOFU ?= $(or $(shell command -v tofu),$(OUT)/tofu/bin/tofu)

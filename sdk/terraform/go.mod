@@ -3,7 +3,7 @@ module github.com/ferrohsm/ferrohsm/sdk/terraform
 go 1.25.0
 
 require (
-	github.com/ferrohsm/ferrohsm/sdk/go v1.1.0
+	github.com/ferrohsm/ferrohsm/sdk/go v1.2.0
 	github.com/hashicorp/terraform-plugin-framework v1.19.0
 	github.com/hashicorp/terraform-plugin-framework-timeouts v0.7.0
 	github.com/hashicorp/terraform-plugin-framework-validators v0.19.0

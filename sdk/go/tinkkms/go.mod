@@ -3,7 +3,7 @@ module github.com/ferrohsm/ferrohsm/sdk/go/tinkkms
 go 1.25.0
 
 require (
-	github.com/ferrohsm/ferrohsm/sdk/go v1.1.0
+	github.com/ferrohsm/ferrohsm/sdk/go v1.2.0
 	github.com/tink-crypto/tink-go/v2 v2.9.0
 )
 

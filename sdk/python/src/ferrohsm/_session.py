@@ -15,7 +15,7 @@ from ._health import Health, Permit
 from ._settings import Options
 from .errors import CircuitOpen, ConnectionFailed, DeadlineExceeded, FerroHsmError, UnexpectedAnswer, _from_problem
 
-VERSION = "1.1.0"
+VERSION = "1.2.0"
 TRIES = 3
 JITTER_SECONDS = 0.2
 GATEWAY_FAILURES = (502, 503, 504)
