@@ -14,7 +14,9 @@ EXAMPLES = PROJECT / "deploy/helm/examples"
 # The first release with a chart.
 FIRST_RELEASE = "d413a0dd"
 # 1.0.0
-LAST_RELEASE = "1d3fc514"
+STABLE_RELEASE = "1d3fc514"
+# 1.1.0
+LAST_RELEASE = "6793ef56"
 
 
 def run(*command, text=None, check=True):

@@ -3,7 +3,7 @@
 """Releases of earlier charts. They run the image in target/image/ferrohsm-COMMIT.tar if there is one, and today's otherwise."""
 import unittest
 
-from charts import CHART, FIRST_RELEASE, LAST_RELEASE, PROJECT, parent_chart, released_chart
+from charts import CHART, FIRST_RELEASE, LAST_RELEASE, PROJECT, STABLE_RELEASE, parent_chart, released_chart
 from kube import SHOP, Release, folder, load_image
 from machine import PATIENCE, say
 from servers import Postgres
@@ -104,3 +104,7 @@ class LastChart(Upgrades):
         self.assertGreater(hsm.client().sign_during(hsm.deploy), 10)
         self.assertEqual([True] * 2, [hsm.client(pod=pod).verifies(signature) for pod in ("hsm-0", "hsm-1")])
         hsm.execute("daemon", "ferrohsm", "audit", "verify")
+
+
+class FirstStableChart(LastChart):
+    commit = STABLE_RELEASE
