@@ -193,7 +193,7 @@ part_restore() {
     git_server
     # No key is protected until the new log's verification key has left.
     ends 15 typed ferrohsm server init --safe $shared/handover/safe --restore $shared/backups --yes | tee /tmp/said
-    grep -q 'The anchor git-.* knows' /tmp/said
+    grep -q 'The anchor git-.* shows no later audit record' /tmp/said
     cmp $ca /var/lib/ferrohsm-serve/ca.crt
     typed ferrohsm server init --taken
     typed ferrohsm client reissue --so-pin env:SO_PIN
