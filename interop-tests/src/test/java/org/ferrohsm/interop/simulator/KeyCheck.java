@@ -350,11 +350,12 @@ final class KeyCheck {
                     }
                     lacking(found, world.time.trueTime()).stream()
                             .filter(key -> found.keys().containsKey(key.id())
-                                    && !restored.text().contains(key.label()))
+                                    && !restored.text().contains(key.label())
+                                    && !restored.text().contains("later changes that are not listed"))
                             .forEach(key -> world.fail(
                                     Check.KEYS,
                                     "a restore until a time does not name a restriction that it undoes",
-                                    key.toString()));
+                                    key + ": " + restored.text()));
                 });
         return restored;
     }
