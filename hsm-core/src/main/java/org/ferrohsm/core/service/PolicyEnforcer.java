@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import java.util.UUID;
 import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.audit.record.AuditAction;
@@ -28,7 +27,6 @@ import org.ferrohsm.core.governance.KeyWording;
 import org.ferrohsm.core.governance.Requester;
 import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
-import org.ferrohsm.core.governance.policy.KeyFacts;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
 import org.ferrohsm.core.profile.Rule;
@@ -120,7 +118,10 @@ final class PolicyEnforcer {
                         new Use(use.action, key.key(), other.map(ShownKey::key).orElse(null), use.call, use.usage),
                         recovery));
         key.remark().ifPresent(governed::noting);
-        other.flatMap(wrapped -> remarkOnRecipient(policy, wrapped)).ifPresent(governed::noting);
+        if (other.isPresent()) {
+            // Even a protected name proves nothing here, because a program can give an unused one to any trusted key.
+            governed.noting("the requester may have chosen the label of the wrapping key");
+        }
         other.flatMap(ShownKey::remark).ifPresent(governed::noting);
         return governed;
     }
@@ -130,19 +131,6 @@ final class PolicyEnforcer {
         if (lease instanceof GovernedUse use && session.access().keys().openPrivate()) {
             use.keptUnder(() -> new PrivateRows(session.access().keys(), random));
         }
-    }
-
-    /**
-     * Returns a remark on the wrapping key's label if the wrapped key needs approval of any operation, since an export
-     * also waits for the rules of the key's uses. Even a protected name proves nothing about the recipient, because a
-     * program can give an unused one to any trusted key.
-     */
-    private static Optional<String> remarkOnRecipient(PolicyDocument policy, ShownKey wrapped) {
-        KeyFacts facts = GovernedAction.facts(wrapped.key());
-        return Stream.of(GovernedOperation.values())
-                .flatMap(operation -> policy.approvalFor(operation, facts).stream())
-                .findAny()
-                .map(terms -> "the requester may have chosen the label of the wrapping key");
     }
 
     private ShownKey shown(Session session, PolicyDocument policy, HsmObject key) {

@@ -55,6 +55,8 @@ class OtherNamesTest {
                "approvals": [{"group": "release", "count": 2}]},
               {"name": "letters", "keys": {"labels": ["letters"]}, "operations": ["decrypt"],
                "approvals": [{"group": "release", "count": 1}]},
+              {"name": "escrow", "keys": {"labels": ["escrow"]}, "operations": ["wrap"],
+               "approvals": [{"group": "release", "count": 1}]},
               {"name": "open", "keys": {"labels": ["open"]}, "operations": ["encrypt", "wrap", "unwrap"]}]}
             """;
 
@@ -213,6 +215,17 @@ class OtherNamesTest {
         long tagged = governed.fixture.aesKey(
                 session, 16, Template.builder().put(Cka.CKA_EXTRACTABLE, true).put(PolicyTags.ATTRIBUTE, "payroll"));
         assertFault(Fault.FUNCTION_REJECTED, () -> wrap(wrapping, tagged), "\"export\"");
+    }
+
+    @Test
+    void a_rule_of_the_wrapping_key_alone_marks_its_label_too() {
+        governs();
+        long wrapping = governed.fixture.aesKey(
+                session, 32, Template.builder().put(Cka.CKA_WRAP, true).put(Cka.CKA_LABEL, "escrow"));
+        long free = governed.fixture.aesKey(session, 16, Template.builder().put(Cka.CKA_EXTRACTABLE, true));
+        var request = refused(() -> wrap(wrapping, free));
+        String description = String.valueOf(governed.request(request).request().description());
+        assertTrue(description.contains("may have chosen the label of the wrapping key"), description);
     }
 
     private void wrap(long wrapping, long key) {
