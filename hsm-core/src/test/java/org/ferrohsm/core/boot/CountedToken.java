@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -108,6 +109,10 @@ public final class CountedToken implements AutoCloseable {
             return kind.cast(Proxy.newProxyInstance(
                     kind.getClassLoader(), new Class<?>[] {kind}, (proxy, method, given) -> {
                         try {
+                            // A scan reads its pages through this proxy, so that its rows are counted too.
+                            if (method.getName().equals("forEachObject")) {
+                                return InvocationHandler.invokeDefault(proxy, method, given);
+                            }
                             Object answer = method.invoke(tx, given);
                             if (method.getDeclaringClass() == StoreReader.class) {
                                 queries++;
