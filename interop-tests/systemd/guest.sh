@@ -260,6 +260,21 @@ part_kills() {
     ferrohsm backup verify $shared/killed --secret file:/root/ferrohsm-handover/shares/ann.txt --secret file:/root/ferrohsm-handover/shares/eve.txt
 }
 
+# The command is killed just after it has started the process that creates the store. That process must end too.
+part_orphan() {
+    install_from packages
+    local options=(--url "$url:8443" --holders 'ann,bob,eve' --backup-to none --anchor none --yes)
+    creates() { grep -qsa 'store-work=do=creat[e]' /proc/[0-9]*/cmdline; }
+    ferrohsm server init "${options[@]}" &
+    job=$!
+    until creates; do kill -0 $job; sleep 0.01; done
+    kill -KILL $job
+    for _ in $(seq 600); do creates || break; sleep 0.1; done
+    ends 1 creates
+    [ ! -e /var/lib/ferrohsm/.local/share/ferrohsm/store.db ]
+    ferrohsm server init "${options[@]}"
+}
+
 database() {
     local programs=(/usr/lib/postgresql/*/bin)
     if [ ! -e $shared/database ]; then

@@ -11,7 +11,7 @@ set -euo pipefail
 [ "$(id -u)" = 0 ] || { echo "Only root can create the machines." >&2; exit 2; }
 here=$(realpath "$(dirname "$0")")
 machine=${MACHINE:-qemu}
-boots=${BOOTS:-first:install first:reboot bare:shares second:restore old:upgrade killed:kills node1:cluster node2:join}
+boots=${BOOTS:-first:install first:reboot bare:shares second:restore old:upgrade killed:kills parent:orphan node1:cluster node2:join}
 rootfs=${ROOTFS:-$here/../../target/systemd/root}
 "$here/root.sh" "$rootfs"
 work=$(mktemp -d)

@@ -134,10 +134,7 @@ final class LinuxSystem implements ServerSystem {
     public Result follow(List<String> command, Consumer<String> lines) {
         try {
             Process process = start(command);
-            // Ctrl-C does not reach a program that has a session of its own.
-            Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
             try (BufferedReader output = process.inputReader(UTF_8)) {
-                process.getOutputStream().close();
                 CompletableFuture<byte[]> errors = drain(process.getErrorStream());
                 output.lines().forEach(lines);
                 return new Result(process.onExit().join().exitValue(), new byte[0], new String(errors.join(), UTF_8));
@@ -147,6 +144,20 @@ final class LinuxSystem implements ServerSystem {
         } catch (IOException e) {
             throw new CliException(ExitCode.DAMAGED, "cannot run " + command.get(0) + ": " + e.getMessage());
         }
+    }
+
+    @Override
+    public void endWithParent() {
+        Thread watcher = new Thread(() -> {
+            try {
+                System.in.transferTo(OutputStream.nullOutputStream());
+            } catch (IOException e) {
+                // An input that cannot be read has ended too.
+            }
+            Runtime.getRuntime().halt(ExitCode.CANCELLED.code());
+        });
+        watcher.setDaemon(true);
+        watcher.start();
     }
 
     private static CompletableFuture<byte[]> drain(InputStream pipe) {

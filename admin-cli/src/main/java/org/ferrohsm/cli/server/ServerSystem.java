@@ -38,8 +38,17 @@ interface ServerSystem {
     /** The input and the output are short. */
     Result run(byte[] input, List<String> command);
 
-    /** Runs a program for as long as it takes, and passes on each line of its output at once. */
+    /**
+     * Runs a program for as long as it takes, and passes on each line of its output at once. The program's input is
+     * empty, and stays open for as long as this process waits for it.
+     */
     Result follow(List<String> command, Consumer<String> lines);
+
+    /**
+     * Makes this process end as soon as the parent that started it with {@link #follow} has ended, even by SIGKILL.
+     * Otherwise it would go on changing the store while the next run of the command makes its plan.
+     */
+    void endWithParent();
 
     /** A connection to the machine's daemon, for the caller to close. */
     Hsm daemon();

@@ -107,6 +107,7 @@ record StoreWork(ServerSystem system) {
 
     /** The second process. */
     ExitCode answer(Invocation invocation, Map<String, String> request) {
+        system.endWithParent();
         try {
             work(invocation, request).stream().flatMap(String::lines).forEach(line -> print(invocation, SAY + line));
             return ExitCode.OK;

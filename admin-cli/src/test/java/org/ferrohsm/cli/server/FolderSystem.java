@@ -189,6 +189,9 @@ final class FolderSystem implements ServerSystem, Terminal {
         }
     }
 
+    @Override
+    public void endWithParent() {}
+
     private void start(String unit) {
         facts.add("active " + unit);
         Path authority = layout.serviceHome().resolve("ca.key");
