@@ -73,10 +73,14 @@ final class HonestPeople {
         return outcome;
     }
 
-    /** Runs a command that the manual promises, so that no refusal may be the last word. */
+    /** Runs a command that the manual promises, so that only a policy's module may refuse it for good. */
     Outcome achieve(String line) {
         Outcome outcome = runWithAdvice(line);
-        if (outcome.kind() == Outcome.Kind.REFUSED && world.progress.isCalm() && !eveObjects && !lacksPeople(outcome)) {
+        if (outcome.kind() == Outcome.Kind.REFUSED
+                && world.progress.isCalm()
+                && !eveObjects
+                && !lacksPeople(outcome)
+                && !outcome.text().contains("its module denies it")) {
             fail(Commands.verb(line) + " is refused, and no remedy helps", outcome.text());
         }
         return outcome;
