@@ -103,6 +103,10 @@ final class Caretaker {
             volume.enlarge();
         } else if (finding.subject().equals("spare-approver")) {
             server.enrolApprover();
+        } else if (finding.kind().equals("backup-place") && finding.text().contains("No space is left")) {
+            // A trial restore in the background has met the full volume. Maintenance repeats it.
+            volume.enlarge();
+            server.owner().store().maintain();
         } else {
             run(verb, words, finding);
         }
