@@ -351,7 +351,7 @@ final class KeyCheck {
                     lacking(found, world.time.trueTime()).stream()
                             .filter(key -> found.keys().containsKey(key.id())
                                     && !restored.text().contains(key.label())
-                                    && !restored.text().matches("(?s).*that are not listed: .* is sealed.*"))
+                                    && !restored.text().matches("(?s).*that are not listed: [^\n]* is sealed.*"))
                             .forEach(key -> world.fail(
                                     Check.KEYS,
                                     "a restore until a time does not name a restriction that it undoes",
