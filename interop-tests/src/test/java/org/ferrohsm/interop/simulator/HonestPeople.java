@@ -73,14 +73,10 @@ final class HonestPeople {
         return outcome;
     }
 
-    /** Runs a command that the manual promises, so that only a policy's module may refuse it for good. */
+    /** Runs a command that the manual promises, so that no refusal may be the last word. */
     Outcome achieve(String line) {
         Outcome outcome = runWithAdvice(line);
-        if (outcome.kind() == Outcome.Kind.REFUSED
-                && world.progress.isCalm()
-                && !eveObjects
-                && !lacksPeople(outcome)
-                && !outcome.text().contains("its module denies it")) {
+        if (outcome.kind() == Outcome.Kind.REFUSED && world.progress.isCalm() && !eveObjects && !lacksPeople(outcome)) {
             fail(Commands.verb(line) + " is refused, and no remedy helps", outcome.text());
         }
         return outcome;

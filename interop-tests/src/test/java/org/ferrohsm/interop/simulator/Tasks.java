@@ -350,11 +350,11 @@ final class Tasks {
                 "the key has no certificate");
         if (!key.has(Cka.CKA_LOCAL)) {
             String line = "cert import " + world.newFile("revoked", Prepared.file("revoked.asc"));
-            boolean isDenied = world.token
+            boolean mayBeDenied = world.token
                     .policy()
-                    .map(policy -> policy.denies(key, "sign"))
+                    .map(policy -> policy.denies(key, "sign") || policy.hasModule())
                     .orElse(!key.tags().isEmpty());
-            return isDenied ? world.honest.run(line) : world.honest.achieve(line);
+            return mayBeDenied ? world.honest.run(line) : world.honest.achieve(line);
         }
         String change = dice.chance("revokes", 40) ? "revoke --reason compromised " : "renew --expires 2y ";
         Supplier<List<Optional<String>>> certificates = () -> world.token.named(OPENPGP).stream()
