@@ -7,23 +7,31 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Function;
 import net.jqwik.api.Tag;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
+import net.jqwik.api.lifecycle.LifecycleContext;
+import net.jqwik.api.lifecycle.SkipExecutionHook;
 import org.ferrohsm.platform.Host;
 import org.ferrohsm.store.api.StoreLayer;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenStore;
 import org.ferrohsm.store.contract.ModelProperties;
-import org.opentest4j.TestAbortedException;
 
 /** The model is compared with what a second opener reads from the file, and each write comes from a third that has just opened it. */
 @Tag("one-jdk")
 @Tag("slow")
+@AddLifecycleHook(FileStoreModelTest.OnlyOnLinux.class)
 class FileStoreModelTest extends ModelProperties {
+    /** Skips the class on other platforms. An assumption would not do, because jqwik fails a property whose tries all abort. */
+    static final class OnlyOnLinux implements SkipExecutionHook {
+        @Override
+        public SkipResult shouldBeSkipped(LifecycleContext context) {
+            return Host.isLinux() ? SkipResult.doNotSkip() : SkipResult.skip("only Linux has token files");
+        }
+    }
+
     @Override
     protected TokenStore open() throws IOException {
-        if (!Host.isLinux()) {
-            throw new TestAbortedException("only Linux has token files");
-        }
         Path folder = Files.createTempDirectory("store-model");
         Path file = folder.resolve("file");
         FileStore.create(file);
