@@ -280,6 +280,8 @@ final class Disasters {
     private static void runOldMachine(World world, Dice dice) {
         Site old = world.replaced.get(world.replaced.size() - 1);
         try {
+            // Its start alone sends the changes that it had not sent before it was replaced.
+            world.hasHadOtherChanges = true;
             old.start().required();
             Inventory before = Inventory.read(old.first(), Inventory.EMPTY);
             String name = dice.pick(
@@ -385,6 +387,7 @@ final class Disasters {
         if (outcome.isDone()) {
             // The restore has said that it undoes what came later.
             world.quorum.forget();
+            world.workload.forgetUnwrappings();
             world.moveTo(next);
             world.progress.noteRestoredDamage();
         } else {

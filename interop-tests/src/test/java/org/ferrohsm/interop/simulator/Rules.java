@@ -140,6 +140,13 @@ record Rules(JsonNode document) {
                 || rules.stream().anyMatch(rule -> rule.path("effect").asText().equals("deny"));
     }
 
+    /** Whether a denial, a module or a list of formats may refuse the key an OpenPGP signature. */
+    boolean mayRefuseOpenPgp(Key key) {
+        return denies(key, "sign")
+                || covering(key, "sign").stream()
+                        .anyMatch(rule -> rule.has("module") || !admits(rule, "formats", "openpgp"));
+    }
+
     /** Whether nobody may do this alone. */
     boolean guards(Key key, String operation) {
         return denies(key, operation) || !asking(key, operation).isEmpty();

@@ -337,7 +337,7 @@ final class Tasks {
                         + world.newPath("certificate"));
     }
 
-    /** Changes the certificate where its primary key is. The token must take a revocation that was made offline, unless the key may not sign. */
+    /** Changes the certificate where its primary key is. The token must take a revocation that was made offline, unless the policy may refuse the key a signature. */
     private static Outcome changeOpenPgp(World world, Dice dice) {
         Key key = dice.pick("version", world.token.named(OPENPGP));
         Client root = world.node.user(Account.ROOT);
@@ -352,7 +352,7 @@ final class Tasks {
             String line = "cert import " + world.newFile("revoked", Prepared.file("revoked.asc"));
             boolean mayBeDenied = world.token
                     .policy()
-                    .map(policy -> policy.denies(key, "sign") || policy.hasModule())
+                    .map(policy -> policy.mayRefuseOpenPgp(key))
                     .orElse(!key.tags().isEmpty());
             return mayBeDenied ? world.honest.run(line) : world.honest.achieve(line);
         }

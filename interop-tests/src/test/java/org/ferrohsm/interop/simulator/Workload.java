@@ -132,6 +132,12 @@ final class Workload {
         });
     }
 
+    /** Forgets the unwrappings by private keys, because an earlier state may lack the first one, which chose the mechanism. */
+    void forgetUnwrappings() {
+        proven.values().removeIf(use -> use.calls.unwrapsWithPrivateKey());
+        kept.removeIf(Pkcs11Calls::unwrapsWithPrivateKey);
+    }
+
     /** Whether a key has an OpenPGP certificate, which can end its bare signatures (ADR 83). False if the token cannot tell. */
     private boolean isOpenPgp(Key key) {
         try {

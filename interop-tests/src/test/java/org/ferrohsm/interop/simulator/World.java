@@ -178,6 +178,7 @@ final class World implements AutoCloseable {
         keys.forget();
         ballots.forget();
         insiders.forget();
+        workload.forgetUnwrappings();
         forgetsAtNextReading = isChangedOutside;
     }
 
