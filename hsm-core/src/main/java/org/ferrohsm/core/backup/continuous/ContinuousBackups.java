@@ -289,7 +289,8 @@ public final class ContinuousBackups implements AutoCloseable {
         Optional<Chain.End> saved = state.saved(tx);
         List<String> notices = new ArrayList<>();
         if (!state.failedTrial.isEmpty()) {
-            notices.add("no chain is deleted in " + name + ", because " + state.failedTrial);
+            notices.add("no chain is deleted in " + name + ", because " + state.failedTrial
+                    + ". `ferrohsm maintain` repeats the trial");
         }
         for (FailedChore.Kind chore : FailedChore.Kind.values()) {
             chore.load(parts, tx, name).map(FailedChore::text).ifPresent(notices::add);

@@ -27,8 +27,6 @@ record FailedChore(String text, long millis, long pauseMillis) implements StateE
      */
     private static final int GROWTH = 10;
 
-    private static final int MOST_CHARS = 2000;
-
     /** The background tasks. Each has its own last failure and its own pause. */
     enum Kind {
         CHECKING,
@@ -42,7 +40,7 @@ record FailedChore(String text, long millis, long pauseMillis) implements StateE
             long pause = load(parts, tx, place)
                     .map(last -> Math.min(GROWTH * last.pauseMillis, LONGEST_PAUSE))
                     .orElse(FIRST_PAUSE);
-            String kept = text.substring(0, Math.min(text.length(), MOST_CHARS));
+            String kept = StateEntries.shortened(text);
             parts.entries()
                     .save(tx, entry(place), new FailedChore(kept, parts.clock().millis(), pause));
         }

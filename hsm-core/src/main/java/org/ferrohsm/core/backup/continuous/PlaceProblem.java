@@ -4,7 +4,6 @@ package org.ferrohsm.core.backup.continuous;
 
 import java.util.Optional;
 import org.ferrohsm.audit.failure.UnexpectedFailure;
-import org.ferrohsm.audit.record.AuditText;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.jspecify.annotations.Nullable;
@@ -14,8 +13,6 @@ import org.jspecify.annotations.Nullable;
  * other processes.
  */
 final class PlaceProblem {
-    private static final int MOST_STORED_CHARS = 2000;
-
     private final SenderParts parts;
     private final PlaceRows rows;
     private final String place;
@@ -63,10 +60,10 @@ final class PlaceProblem {
                 if (state.problem.isEmpty()) {
                     state.failingSince = parts.clock().millis();
                     if (!isRecorded) {
-                        rows.record(tx, fault, AuditText.bounded(why));
+                        rows.record(tx, fault, why);
                     }
                 }
-                state.problem = why.substring(0, Math.min(why.length(), MOST_STORED_CHARS));
+                state.problem = StateEntries.shortened(why);
             });
             isRecorded = true;
             parts.failures().succeeded(recording);

@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.ferrohsm.audit.record.AuditText;
 import org.ferrohsm.core.backup.ChainEnd;
 import org.ferrohsm.core.backup.ChainFile;
 import org.ferrohsm.core.backup.Lineage;
@@ -214,7 +213,7 @@ final class Retention {
         } catch (HsmException e) {
             beforeEach.run();
             String text = parts.failures().failed(trial, e);
-            String why = AuditText.bounded("a trial restore of " + chain.prefix() + " failed: " + text);
+            String why = StateEntries.shortened("a trial restore of " + chain.prefix() + " failed: " + text);
             rows.updateWith(chain, (tx, state) -> {
                 state.failedTrial = why;
                 if (e.fault() == Fault.DATA_INVALID) {

@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 public final class StateEntries {
     private static final String PREFIX = EntryKind.PLACE_SETTING.entryName("");
     private static final int FORMAT = 1;
+    private static final int MOST_CHARS = 2000;
 
     public interface Encodable {
         void write(DataOutput out) throws IOException;
@@ -106,6 +107,11 @@ public final class StateEntries {
         byte[] name = entry.name().substring(PREFIX.length()).getBytes(UTF_8);
         return new MacSealer(content -> root.stateMac(
                 Binding.of("ferrohsm backup state").with(log(tx)).with(name).bytes(), content));
+    }
+
+    /** Returns as much of a failure's description as an entry keeps. That is enough for the cause after long paths. */
+    static String shortened(String text) {
+        return text.substring(0, Math.min(text.length(), MOST_CHARS));
     }
 
     static void write(DataOutput out, UUID id) throws IOException {
