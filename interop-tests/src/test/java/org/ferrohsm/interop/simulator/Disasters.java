@@ -387,7 +387,7 @@ final class Disasters {
         if (outcome.isDone()) {
             // The restore has said that it undoes what came later.
             world.quorum.forget();
-            world.workload.forgetUnwrappings();
+            world.workload.noteEarlierState();
             world.moveTo(next);
             world.progress.noteRestoredDamage();
         } else {

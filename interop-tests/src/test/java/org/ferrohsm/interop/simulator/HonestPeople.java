@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ferrohsm.core.governance.approval.Emergency;
@@ -75,8 +76,17 @@ final class HonestPeople {
 
     /** Runs a command that the manual promises, so that no refusal may be the last word. */
     Outcome achieve(String line) {
+        return achieve(line, refusal -> false);
+    }
+
+    /** Runs a command that the manual promises, except for the refusals whose text {@code isRight} accepts. */
+    Outcome achieve(String line, Predicate<String> isRight) {
         Outcome outcome = runWithAdvice(line);
-        if (outcome.kind() == Outcome.Kind.REFUSED && world.progress.isCalm() && !eveObjects && !lacksPeople(outcome)) {
+        if (outcome.kind() == Outcome.Kind.REFUSED
+                && world.progress.isCalm()
+                && !eveObjects
+                && !lacksPeople(outcome)
+                && !isRight.test(outcome.text())) {
             fail(Commands.verb(line) + " is refused, and no remedy helps", outcome.text());
         }
         return outcome;

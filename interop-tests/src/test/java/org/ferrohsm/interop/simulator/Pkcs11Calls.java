@@ -28,7 +28,6 @@ import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Ckm;
-import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.mechanism.parameter.AeadParameters;
@@ -113,10 +112,6 @@ final class Pkcs11Calls {
     boolean isRepeatable() {
         MechanismParameters parameters = operand(last.purpose()).mechanism().parameters();
         return hasGenuineInput() || !(parameters instanceof AeadParameters || parameters instanceof KeyedParameters);
-    }
-
-    boolean unwrapsWithPrivateKey() {
-        return last.purpose().attribute == Cka.CKA_UNWRAP && key().objectClass() == Cko.CKO_PRIVATE_KEY;
     }
 
     boolean differsFrom(Pkcs11Calls other) {

@@ -140,11 +140,11 @@ record Rules(JsonNode document) {
                 || rules.stream().anyMatch(rule -> rule.path("effect").asText().equals("deny"));
     }
 
-    /** Whether a denial, a module or a list of formats may refuse the key an OpenPGP signature. */
-    boolean mayRefuseOpenPgp(Key key) {
-        return denies(key, "sign")
-                || covering(key, "sign").stream()
-                        .anyMatch(rule -> rule.has("module") || !admits(rule, "formats", "openpgp"));
+    /** Whether the key's rules explain this refusal of an OpenPGP signature, by their module or their list of formats. */
+    boolean explainsOpenPgpRefusal(Key key, String refusal) {
+        return covering(key, "sign").stream()
+                .anyMatch(rule -> (rule.has("module") && refusal.contains("module"))
+                        || (!admits(rule, "formats", "openpgp") && refusal.contains("by the \"formats\" of")));
     }
 
     /** Whether nobody may do this alone. */

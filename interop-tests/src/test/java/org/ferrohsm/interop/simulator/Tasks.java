@@ -350,11 +350,12 @@ final class Tasks {
                 "the key has no certificate");
         if (!key.has(Cka.CKA_LOCAL)) {
             String line = "cert import " + world.newFile("revoked", Prepared.file("revoked.asc"));
-            boolean mayBeDenied = world.token
-                    .policy()
-                    .map(policy -> policy.mayRefuseOpenPgp(key))
-                    .orElse(!key.tags().isEmpty());
-            return mayBeDenied ? world.honest.run(line) : world.honest.achieve(line);
+            Optional<Rules> policy = world.token.policy();
+            return world.honest.achieve(
+                    line,
+                    refusal -> policy.map(
+                                    rules -> rules.denies(key, "sign") || rules.explainsOpenPgpRefusal(key, refusal))
+                            .orElse(!key.tags().isEmpty()));
         }
         String change = dice.chance("revokes", 40) ? "revoke --reason compromised " : "renew --expires 2y ";
         Supplier<List<Optional<String>>> certificates = () -> world.token.named(OPENPGP).stream()

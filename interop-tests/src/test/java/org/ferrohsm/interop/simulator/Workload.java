@@ -3,10 +3,12 @@
 package org.ferrohsm.interop.simulator;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -29,6 +31,9 @@ final class Workload {
 
     /** Calls that open what an application has encrypted, wrapped or encapsulated. */
     private final List<Pkcs11Calls> kept = new ArrayList<>();
+
+    /** The calls that were made before the store last went back to an earlier state. */
+    private final Set<Pkcs11Calls> undone = new HashSet<>();
 
     Workload(World world) {
         this.world = world;
@@ -124,7 +129,7 @@ final class Workload {
                     && now.isLike(then)
                     && (use.wasOpenPgp || !isOpenPgp(now))) {
                 Outcome outcome = world.honest.withVotes(use.calls::make);
-                if (!outcome.isDone() && !outcome.isWaiting()) {
+                if (!outcome.isDone() && !outcome.isWaiting() && !hasLostMechanism(use.calls, outcome)) {
                     world.fail(
                             Check.PROGRESS, "a use that has worked is refused with " + outcome.code(), outcome.text());
                 }
@@ -132,10 +137,15 @@ final class Workload {
         });
     }
 
-    /** Forgets the unwrappings by private keys, because an earlier state may lack the first one, which chose the mechanism. */
-    void forgetUnwrappings() {
-        proven.values().removeIf(use -> use.calls.unwrapsWithPrivateKey());
-        kept.removeIf(Pkcs11Calls::unwrapsWithPrivateKey);
+    /** Notes that the store has gone back to an earlier state, which may lack the first use that chose a key pair's mechanism. */
+    void noteEarlierState() {
+        proven.values().forEach(use -> undone.add(use.calls));
+        undone.addAll(kept);
+    }
+
+    /** Whether the call was refused because its first use was undone, and the key pair has chosen the other mechanism since. */
+    private boolean hasLostMechanism(Pkcs11Calls calls, Outcome outcome) {
+        return undone.contains(calls) && outcome.text().contains("already used with CKM_RSA_AES_KEY_WRAP");
     }
 
     /** Whether a key has an OpenPGP certificate, which can end its bare signatures (ADR 83). False if the token cannot tell. */
@@ -163,6 +173,7 @@ final class Workload {
                 Outcome outcome = world.honest.withVotes(opening::make);
                 // A profile lets a public key encrypt with PKCS#1 v1.5, which it has never let anybody decrypt.
                 if (outcome.kind() == Outcome.Kind.REFUSED
+                        && !hasLostMechanism(opening, outcome)
                         && !outcome.text().contains("security profile")
                         && !outcome.text().startsWith(Fault.FUNCTION_REJECTED.name())) {
                     world.fail(

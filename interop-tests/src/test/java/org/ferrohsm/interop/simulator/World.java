@@ -178,7 +178,7 @@ final class World implements AutoCloseable {
         keys.forget();
         ballots.forget();
         insiders.forget();
-        workload.forgetUnwrappings();
+        workload.noteEarlierState();
         forgetsAtNextReading = isChangedOutside;
     }
 
