@@ -316,7 +316,11 @@ class ContinuousBackupsTest {
         try (HsmFixture fixture = store.open()) {
             fixture.hsm.continuousBackups().flush();
             assertTrue(store.files().containsAll(old));
-            assertTrue(notices(fixture).contains("because a trial restore"), notices(fixture));
+            // The notice has the whole cause, which is longer than a detail of an audit record, and the next step.
+            assertTrue(
+                    notices(fixture)
+                            .matches(".*because a trial restore.*`ferrohsm key recover`.*`ferrohsm maintain`.*"),
+                    notices(fixture));
         }
     }
 

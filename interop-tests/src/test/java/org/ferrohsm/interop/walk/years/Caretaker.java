@@ -40,6 +40,8 @@ final class Caretaker {
 
     private final Set<Long> announced = new HashSet<>();
 
+    private Instant lastFullVolume = Instant.EPOCH;
+
     Caretaker(Server server, Keys keys, Clients clients, Volume volume) {
         this.server = server;
         this.keys = keys;
@@ -99,17 +101,24 @@ final class Caretaker {
         List<String> words =
                 List.of(finding.command().replaceAll(" --token \\S+", "").split(" ", -1));
         String verb = String.join(" ", words.subList(1, Math.min(3, words.size())));
+        if (finding.kind().equals("disk-space")) {
+            lastFullVolume = server.clock.trueTime();
+        }
         if (finding.kind().equals("disk-space") && isRepeat) {
             volume.enlarge();
         } else if (finding.subject().equals("spare-approver")) {
             server.enrolApprover();
-        } else if (finding.kind().equals("backup-place") && finding.text().contains("No space is left")) {
-            // A trial restore in the background has met the full volume. Maintenance repeats it.
+        } else if (finding.kind().equals("backup-place") && hasSeenFullVolumeToday()) {
+            // A trial restore has met the full volume, which it reports in many ways. Maintenance repeats it.
             volume.enlarge();
             server.owner().store().maintain();
         } else {
             run(verb, words, finding);
         }
+    }
+
+    private boolean hasSeenFullVolumeToday() {
+        return Duration.between(lastFullVolume, server.clock.trueTime()).toDays() == 0;
     }
 
     private void run(String verb, List<String> words, Finding finding) {
