@@ -166,6 +166,7 @@ final class Disasters {
             BiConsumer<World, List<Database.Row>> how) {
         world.progress.disturb(harm);
         how.accept(world, earlier);
+        world.workload.noteEarlierState();
         world.changedOutside();
         world.awaitSenders();
         forgetUnlessShown(world);

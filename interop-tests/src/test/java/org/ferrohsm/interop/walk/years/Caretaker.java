@@ -14,10 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.FindingOperations.Finding;
 import org.ferrohsm.core.admin.FindingOperations.Level;
+import org.ferrohsm.core.backup.continuous.ContinuousBackups;
 
 /** An operator who remembers nothing, and does only what the findings say. */
 final class Caretaker {
@@ -105,15 +107,29 @@ final class Caretaker {
             lastFullVolume = server.clock.trueTime();
         }
         if (finding.kind().equals("disk-space") && isRepeat) {
-            volume.enlarge();
+            enlargeVolume();
         } else if (finding.subject().equals("spare-approver")) {
             server.enrolApprover();
         } else if (finding.kind().equals("backup-place") && hasSeenFullVolumeToday()) {
             // A trial restore has met the full volume, which it reports in many ways. Maintenance repeats it.
-            volume.enlarge();
+            enlargeVolume();
             server.owner().store().maintain();
         } else {
             run(verb, words, finding);
+        }
+    }
+
+    /** Makes room, and waits for the backups, which pause for up to a minute after a failure. */
+    private void enlargeVolume() {
+        volume.enlarge();
+        ContinuousBackups backups = server.runtime().continuousBackups();
+        for (int tries = 0;
+                tries < 1200
+                        && backups.places().stream()
+                                .anyMatch(place -> place.problem().isPresent());
+                tries++) {
+            LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+            backups.flush();
         }
     }
 
