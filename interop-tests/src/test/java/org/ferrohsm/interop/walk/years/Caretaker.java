@@ -124,12 +124,10 @@ final class Caretaker {
         volume.enlarge();
         ContinuousBackups backups = server.runtime().continuousBackups();
         for (int tries = 0;
-                tries < 1200
-                        && backups.places().stream()
-                                .anyMatch(place -> place.problem().isPresent());
+                backups.places().stream().anyMatch(place -> place.problem().isPresent());
                 tries++) {
+            assertTrue(tries < 1800, () -> "the backups do not recover: " + backups.places());
             LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
-            backups.flush();
         }
     }
 
