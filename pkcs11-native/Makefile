@@ -7,6 +7,8 @@ JAVA_HOME ?= $(patsubst %/bin/javac,%,$(realpath $(shell command -v javac)))
 # The JVM that the tests load.
 TEST_JAVA_HOME ?= $(JAVA_HOME)
 CC ?= cc
+# The cross compilers of Debian 12 know C23 only as c2x.
+C_STANDARD := c23
 OUT := target
 
 # Major and minor, as bytes of a CK_VERSION.
@@ -17,7 +19,7 @@ HARDENING := -fstack-protector-strong -D_FORTIFY_SOURCE=2
 # A call passes through many small functions in several files; inlining them saves a tenth of an empty one. Clang would need a linker plugin.
 LINK_TIME = $(if $(findstring clang,$(shell $(CC) --version)),,-flto -flto-partition=one) -fno-plt
 # The prefix map keeps the build folder out of the libraries, so that builds are reproducible. -Isrc would hide the system's spawn.h and process.h.
-CFLAGS_ALL := -std=c11 -D_GNU_SOURCE -O2 -g "-ffile-prefix-map=$$(pwd)=." -fPIC -fvisibility=hidden $(WARNINGS) \
+CFLAGS_ALL := -std=$(C_STANDARD) -D_GNU_SOURCE -O2 -g "-ffile-prefix-map=$$(pwd)=." -fPIC -fvisibility=hidden $(WARNINGS) \
 	"-DPRODUCT_VERSION=$(PRODUCT_VERSION)" -I$(OUT)/generated -iquote src -isystem $(JAVA_HOME)/include -isystem $(JAVA_HOME)/include/linux $(CFLAGS)
 LDFLAGS_ALL := -pthread -Wl,-z,relro,-z,now,-z,noexecstack $(LDFLAGS)
 # The JVM cannot be unloaded, so neither can we: dlclose leaves the library where it is.
@@ -182,7 +184,7 @@ $(eval $(call build,$(OUT)/tsan,$(THREADS)))
 $(eval $(call build,$(OUT)/clang,$(FUZZ_SANITIZE)))
 $(eval $(call build,$(OUT)/asan32,$(SANITIZE) $(WINDOWS_ABI)))
 $(eval $(call build,$(OUT)/clang32,$(FUZZ_SANITIZE) $(WINDOWS_ABI)))
-$(OUT)/clang/% $(OUT)/clang32/%: CC = clang
+$(OUT)/clang/% $(OUT)/clang32/%: CC = clang-22
 $(foreach target,$(FUZZ_TARGETS),$(eval $(call fuzzer,$(OUT)/asan,$(target),$(SANITIZE),fuzz/replay)))
 $(foreach target,$(FUZZ_TARGETS),$(eval $(call fuzzer,$(OUT)/clang,$(target),$(FUZZ_SANITIZE) -fsanitize=fuzzer,)))
 $(foreach target,$(FUZZ_TARGETS_32),$(eval $(call fuzzer,$(OUT)/asan32,$(target),$(SANITIZE),fuzz/replay)))

@@ -3,7 +3,7 @@
 #
 # Builds each NAME.c into $(OUT)/NAME.wasm. On Debian: apt-get install clang lld make
 OUT = target
-FLAGS = --target=wasm32 -std=c11 -O2 -ffreestanding -nostdlib -mbulk-memory -Wall -Wextra -Werror -Wl,--no-entry -Wl,--strip-all
+FLAGS = --target=wasm32 -std=c2x -O2 -ffreestanding -nostdlib -mbulk-memory -Wall -Wextra -Werror -Wl,--no-entry -Wl,--strip-all
 
 .PHONY: all
 all: $(patsubst %.c,$(OUT)/%.wasm,$(wildcard *.c))

@@ -13,7 +13,7 @@ RECIPE = HERE.parents[1] / "deploy/attested"
 class Recipe(unittest.TestCase):
     def test_the_enclave_s_program_compiles_and_says_how_to_call_it(self):
         node = Node(self)
-        node.run(f"cc -std=c11 -O2 -Wall -Wextra -Wconversion -Werror -o attest '{RECIPE}/nsm-attest.c'")
+        node.run(f"cc -std=c23 -O2 -Wall -Wextra -Wconversion -Werror -o attest '{RECIPE}/nsm-attest.c'")
         node.run("./attest", 2, "--user-data FILE --public-key FILE")
         node.run("head -c 1025 /dev/zero >long && ./attest --user-data long --public-key long", 1, "at most 1024 bytes")
 

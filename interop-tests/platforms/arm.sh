@@ -20,7 +20,7 @@ guest=$tools/debian-arm64-guest
 once "$guest" scripts/cross/debian-root.sh "$guest" linux-image-cloud-arm64 adduser base-files base-passwd busybox coreutils dash diffutils \
     dpkg findutils grep gzip libargon2-1 libc-bin libstdc++6 mawk perl-base sed tar util-linux
 use_arm_root
-aarch64-linux-gnu-gcc "--sysroot=$arm_root" -std=c11 -D_GNU_SOURCE -O2 -Wall -Wextra -Werror -I "$cross/native/debian-arm64/generated" \
+aarch64-linux-gnu-gcc "--sysroot=$arm_root" -std=c2x -D_GNU_SOURCE -O2 -Wall -Wextra -Werror -I "$cross/native/debian-arm64/generated" \
     "$here/sign.c" -o "$trial/programs/sign-gnu"
 "$java/javac" --release 17 -encoding UTF-8 -cp "$dist/lib/java/ferrohsm-jca.jar" -d "$trial/programs/classes" "$here"/src/org/ferrohsm/platforms/*.java
 cp "$here/linux.sh" "$trial/programs/"

@@ -42,7 +42,7 @@ binaries() {
 check_programs() {
     use_zig
     for libc in gnu.2.28 musl; do
-        zig cc -target "$machine-linux-$libc" -dynamic -std=c11 -D_GNU_SOURCE -O2 -s -Wall -Wextra -Werror \
+        zig cc -target "$machine-linux-$libc" -dynamic -std=c23 -D_GNU_SOURCE -O2 -s -Wall -Wextra -Werror \
             -I "$cross/native/$machine-linux-$libc/generated" "$here/sign.c" -o "$programs/sign-${libc%%.*}"
     done
     cp "$here/linux.sh" "$programs/"

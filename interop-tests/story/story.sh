@@ -204,7 +204,7 @@ show
 expect '^Verified OK$'
 
 step "10. The same in an asynchronous session: C_Sign is pending until two have approved, and C_AsyncComplete gives the signature."
-run 0 cc -std=c11 -D_GNU_SOURCE -I"$here/../../pkcs11-native/target/generated" -o pending "$here/pending.c" -ldl
+run 0 cc -std=c23 -D_GNU_SOURCE -I"$here/../../pkcs11-native/target/generated" -o pending "$here/pending.c" -ldl
 echo "the program, version 1.2" >app-1.2
 echo "  \$ pending dist/lib/libferrohsm-pkcs11.so sign app-1.2 app-1.2.sig &"
 FERROHSM_DEBUG=1 ./pending "$dist/lib/libferrohsm-pkcs11.so" sign app-1.2 app-1.2.sig >pending.out 2>&1 &

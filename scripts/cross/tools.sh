@@ -76,7 +76,7 @@ arm_libraries() {
     use_arm_root
     static=../$arm_root/usr/lib/aarch64-linux-gnu
     make -s -C pkcs11-native all OUT="../$cross/native/debian-arm64" JAVA_HOME="$(scripts/build-java.sh)" \
-        CC="aarch64-linux-gnu-gcc --sysroot=../$arm_root" OPENSSL="$static/libssl.a $static/libcrypto.a" \
+        CC="aarch64-linux-gnu-gcc --sysroot=../$arm_root" C_STANDARD=c2x OPENSSL="$static/libssl.a $static/libcrypto.a" \
         OPENSSL_SOURCE="$(dpkg-query "--admindir=$arm_root/var/lib/dpkg" --show --showformat '${source:Version}' libssl-dev)"
 }
 

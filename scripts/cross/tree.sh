@@ -95,9 +95,9 @@ add_windows_programs() {
     use_linux_jdk
     use_windows_jdk
     scripts/runtime.sh "$tree/runtime" "$linux_jdk" "$windows_jdk"
-    x86_64-w64-mingw32-gcc -std=c11 -O2 -s -static -Wall -Wextra -Werror -municode -fstack-protector-strong -Wl,--no-insert-timestamp \
+    x86_64-w64-mingw32-gcc -std=c2x -O2 -s -static -Wall -Wextra -Werror -municode -fstack-protector-strong -Wl,--no-insert-timestamp \
         -isystem "$windows_jdk/include" -isystem "$windows_jdk/include/win32" deploy/windows/launcher.c -o "$tree/bin/ferrohsm.exe"
-    x86_64-w64-mingw32-gcc -std=c11 -O2 -s -static -shared -Wall -Wextra -Wno-unused-parameter -Werror -fstack-protector-strong \
+    x86_64-w64-mingw32-gcc -std=c2x -O2 -s -static -shared -Wall -Wextra -Wno-unused-parameter -Werror -fstack-protector-strong \
         -Wl,--no-insert-timestamp,--disable-auto-image-base -isystem "$windows_jdk/include" -isystem "$windows_jdk/include/win32" \
         deploy/windows/pipe.c -o "$native/ferrohsm-platform.dll"
     # The other scripts in bin call it, and run in the shell of Git for Windows.

@@ -175,11 +175,11 @@ static CK_RV wait_for_event(const struct exchange *exchange, uint64_t limit)
 
 static CK_RV describe_empty_slot(const struct exchange *exchange)
 {
-    static const char DESCRIPTION[64] = "FerroHSM: no node of this token can be used                     ";
-    static const char MAKER[32] = "FerroHSM                        ";
+    static const char DESCRIPTION[64 + 1] = "FerroHSM: no node of this token can be used                     ";
+    static const char MAKER[32 + 1] = "FerroHSM                        ";
     struct call answer = exchange_answer(exchange, RESPONSE_C_GetSlotInfo);
-    put_space_string(&answer, DESCRIPTION, sizeof DESCRIPTION);
-    put_space_string(&answer, MAKER, sizeof MAKER);
+    put_space_string(&answer, DESCRIPTION, sizeof DESCRIPTION - 1);
+    put_space_string(&answer, MAKER, sizeof MAKER - 1);
     put_ulong(&answer, CKF_REMOVABLE_DEVICE);
     put_bytes(&answer, (const CK_BYTE[]){PRODUCT_VERSION, PRODUCT_VERSION}, 4);
     return exchange_answered(exchange, &answer);

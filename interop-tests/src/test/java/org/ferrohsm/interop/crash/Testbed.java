@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class Testbed {
     /** The files are renamed because an import follows their order. */
     private static final String SETUP = """
-        cc -std=c11 -D_GNU_SOURCE -Wall -Wextra -Werror -shared -fPIC -I"$2/include" -I"$2/include/linux" "$1" -o faults.so -largon2 -ldl
+        cc -std=c23 -D_GNU_SOURCE -Wall -Wextra -Werror -shared -fPIC -I"$2/include" -I"$2/include/linux" "$1" -o faults.so -largon2 -ldl
         chmod a+rx . faults.so
         mkdir softhsm
         echo "directories.tokendir = $PWD/softhsm" >softhsm.conf

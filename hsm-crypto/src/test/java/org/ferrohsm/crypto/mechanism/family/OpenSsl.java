@@ -35,7 +35,7 @@ final class OpenSsl implements AutoCloseable {
         try {
             List<String> command = List.of(
                     "cc",
-                    "-std=c11",
+                    "-std=c23",
                     "-D_GNU_SOURCE",
                     "-Wall",
                     "-Wextra",
