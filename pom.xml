@@ -85,18 +85,18 @@
 
     <accp.version>2.5.0</accp.version>
     <acme4j.version>4.0.0</acme4j.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <!-- The validated version, for tests only. -->
     <bc-fips.version>2.1.1</bc-fips.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <grpc.version>1.85.1</grpc.version>
-    <jackson.version>2.23.0</jackson.version>
-    <japicmp.version>0.27.0</japicmp.version>
-    <jackson-annotations.version>2.21</jackson-annotations.version>
-    <jetty.version>12.1.15</jetty.version>
+    <grpc.version>1.86.0</grpc.version>
+    <jackson.version>2.23.1</jackson.version>
+    <japicmp.version>1.1.0</japicmp.version>
+    <jackson-annotations.version>2.23</jackson-annotations.version>
+    <jetty.version>12.1.16</jetty.version>
     <jmh.version>1.37</jmh.version>
     <!-- Steps are counted by a listener that Endive marks as unstable: after an upgrade, the vectors must still agree. -->
-    <endive.version>1.2.0</endive.version>
+    <endive.version>1.3.1</endive.version>
     <jnr-constants.version>0.11.4</jnr-constants.version>
     <jnr-ffi.version>2.3.7</jnr-ffi.version>
     <jose4j.version>0.9.7</jose4j.version>
@@ -106,20 +106,20 @@
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <kafka.version>4.4.0</kafka.version>
-    <netty.version>4.2.20.Final</netty.version>
-    <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <nimbus-jose-jwt.version>10.11.2</nimbus-jose-jwt.version>
     <pdfbox.version>3.0.8</pdfbox.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <checker-qual.version>3.55.1</checker-qual.version>
+    <checker-qual.version>4.5.0</checker-qual.version>
     <postgresql.version>42.7.15</postgresql.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
-    <spring-boot.version>4.1.2</spring-boot.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
     <!-- The starter also has a health indicator for this one, whose interface is in another package. -->
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
-    <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
-    <sshd.version>2.20.0</sshd.version>
+    <sqlite-jdbc.version>3.55.0.0</sqlite-jdbc.version>
+    <sshd.version>2.21.0</sshd.version>
     <!-- The last with the Jackson that the rest has. -->
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <testcontainers.version>2.0.5</testcontainers.version>
@@ -130,7 +130,7 @@
     <errorprone.version>2.42.0</errorprone.version>
     <!-- ArrayRecordComponent: rows and parameters carry bytes; nobody compares them with equals. -->
     <errorprone.argument>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:ArrayRecordComponent:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</errorprone.argument>
-    <nullaway.version>0.14.3</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
   </properties>
 
@@ -548,27 +548,27 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-javadoc-plugin</artifactId>
-          <version>3.11.2</version>
+          <version>3.12.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
           <executions>
             <!-- Where scripts/dist.sh finds the jars that a door needs beside its own. -->
             <execution>
@@ -589,22 +589,22 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.5.1</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.9.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-shade-plugin</artifactId>
-          <version>3.6.0</version>
+          <version>3.6.2</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.0</version>
+          <version>3.16.0</version>
           <configuration>
             <showWarnings>true</showWarnings>
             <compilerArgs>
@@ -634,7 +634,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <skipTests>${modules.skip}</skipTests>
             <jvm>${test.java.home}/bin/java</jvm>
@@ -651,7 +651,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <jvm>${test.java.home}/bin/java</jvm>
             <forkCount>${test.forks}</forkCount>
@@ -682,7 +682,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <configuration>
             <archive>
               <addMavenDescriptor>false</addMavenDescriptor>
@@ -696,7 +696,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <palantirJavaFormat>
@@ -721,6 +721,26 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <executions>
+          <execution>
+            <id>maven-version</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -824,7 +844,7 @@
             <plugin>
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-help-plugin</artifactId>
-              <version>3.5.2</version>
+              <version>3.6.0</version>
             </plugin>
             <plugin>
               <groupId>org.apache.maven.plugins</groupId>
@@ -912,7 +932,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.3.1</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <id>sources</id>
