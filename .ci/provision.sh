@@ -5,14 +5,13 @@
 # Installs what the build, the tests and the demo need and this machine lacks. Looks for commands and files first, so that
 # it costs nothing where all is there; runs apt-get only when something is missing and only when it may, and else names
 # the packages. With arguments, looks for those sets only: build demo test fuzz chroot engine image release large packages bench pages softhsm2-suites seals attested service monitoring cluster cosigners kmip network chart plot,
-# lint, and lint-* for each linter. With dnf, pacman, apk or Homebrew it only names packages, from package-names.txt.
+# lint, and lint-* for some linters. With dnf, pacman, apk or Homebrew it only names packages, from package-names.txt.
 set -u
 
 # set, a command or the pattern of a file, the Debian package that has it
 needs='
 build javac17          openjdk-17-jdk-headless
-build mvn              maven
-build gcc              gcc
+build strip            binutils
 build make             make
 build zip              zip
 build unzip            unzip
@@ -26,15 +25,12 @@ demo  sqlite3          sqlite3
 demo  python3          python3
 test  openssl          openssl
 test  sqlite3          sqlite3
-test  python3          python3
 test  git              git
 test  ps               procps
-test  cargo            cargo
 test  curl             curl
 test  gpg              gnupg
 test  gpgv             gpgv
 test  sqv              sqv
-test  node             nodejs
 test  clang            clang
 test  wasm-ld          lld
 test  wat2wasm         wabt
@@ -67,7 +63,6 @@ cluster /usr/lib/python3/dist-packages/requests python3-requests
 cluster /usr/lib/python3/dist-packages/cryptography python3-cryptography
 cluster /usr/lib/*/faketime/libfaketimeMT.so.1 libfaketime
 cluster openssl        openssl
-cluster go             golang-go
 kmip  /usr/lib/python3*/ensurepip python3-venv
 kmip  ceph-mon         ceph-mon
 kmip  ceph-osd         ceph-osd
@@ -98,23 +93,15 @@ releases docker-registry docker-registry
 releases /usr/lib/python3/dist-packages/cryptography python3-cryptography
 releases /usr/lib/python3/dist-packages/yaml python3-yaml
 cosigners curl         curl
-lint  python3          python3
 lint  git              git
-lint-python /usr/lib/python3*/ensurepip python3-venv
 lint-shell shellcheck  shellcheck
-lint-node node         nodejs
-lint-node npm          npm
-lint-go go             golang-go
 lint-c cppcheck        cppcheck
-fuzz  clang            clang
-fuzz  /usr/lib/llvm-*/lib/clang/*/lib/linux/libclang_rt.fuzzer-x86_64.a libclang-rt-dev
+fuzz  clang-22         clang-22
+fuzz  /usr/lib/llvm-22/lib/clang/*/lib/linux/libclang_rt.fuzzer-x86_64.a libclang-rt-22-dev
 chroot debootstrap     debootstrap
 engine docker          docker.io
 engine dockerd         docker.io
 image buildah          buildah
-release python3        python3
-cross /usr/lib/python3*/ensurepip python3-venv
-cross cargo            cargo
 cross perl             perl
 cross x86_64-w64-mingw32-gcc gcc-mingw-w64-x86-64-win32
 cross aarch64-linux-gnu-gcc gcc-aarch64-linux-gnu
@@ -146,15 +133,12 @@ openpgp apt-ftparchive apt-utils
 openpgp sqv            sqv
 openpgp datefudge      datefudge
 openpgp curl           curl
-openpgp python3        python3
-openpgp mvn            maven
 openpgp aptly          aptly
 openpgp reprepro       reprepro
 openpgp debsign        devscripts
 openpgp makepkg        makepkg
 openpgp fakeroot       fakeroot
 openpgp bsdtar         libarchive-tools
-softhsm2-suites go     golang-go
 softhsm2-suites swig   swig
 softhsm2-suites /usr/lib/python3*/ensurepip python3-venv
 softhsm2-suites /usr/include/python3*/Python.h python3-dev
@@ -177,7 +161,6 @@ seals softhsm2-util    softhsm2
 seals /usr/lib/python3/dist-packages/PyKCS11 python3-pykcs11
 seals /usr/lib/python3*/ensurepip python3-venv
 attested /usr/lib/python3/dist-packages/requests python3-requests
-attested cc            gcc
 attested swtpm         swtpm
 attested socat         socat
 attested tpm2_quote    tpm2-tools
@@ -207,6 +190,25 @@ bench /usr/sbin/nginx  nginx
 bench /usr/lib/*/engines-3/pkcs11.so libengine-pkcs11-openssl
 bench p11-kit          p11-kit
 bench /usr/include/p11-kit-1/p11-kit/pkcs11.h libp11-kit-dev
+'
+
+# Debian 12's versions of these are too old, so they are only looked for: see ADR 115. pom.xml checks Maven's version, which is slow to ask for.
+# set, the command, the argument that prints its version, the oldest version, the name
+toolchains='
+build           cc      -dumpversion 16    GCC
+build           mvn     -            3.10  Maven
+openpgp         mvn     -            3.10  Maven
+test            python3 --version    3.15  Python
+lint            python3 --version    3.15  Python
+release         python3 --version    3.15  Python
+cross           python3 --version    3.15  Python
+test            cargo   --version    1.100 Rust
+cross           cargo   --version    1.100 Rust
+test            node    --version    26    Node.js
+lint-node       node    --version    26    Node.js
+lint-go         go      version      1.27  Go
+cluster         go      version      1.27  Go
+softhsm2-suites go      version      1.27  Go
 '
 
 here=$(dirname "$0")
@@ -270,6 +272,37 @@ END
         fi
         ;;
 esac
+
+# Whether the first version in the text $1 is at least $2, which has one or two numbers.
+is_recent() {
+    found=${1#"${1%%[0-9]*}"}
+    found=${found%%[!0-9.]*}.0 least=$2.0
+    [ "$found" != .0 ] || return 1
+    minor=${found#*.} least_minor=${least#*.}
+    [ $((${found%%.*} * 1000 + ${minor%%.*})) -ge $((${least%%.*} * 1000 + ${least_minor%%.*})) ]
+}
+
+newline='
+'
+outdated=''
+while read -r set program argument version name; do
+    case $wanted in *" $set "*) ;; *) continue ;; esac
+    case $outdated in *" $name $version, "*) continue ;; esac
+    [ "$program" != cc ] || program=${CC:-cc}
+    # shellcheck disable=SC2086 # CC may have arguments
+    if ! has $program; then
+        outdated="$outdated    $name $version, but there is no $program$newline"
+    elif [ "$argument" != - ] && said=$($program "$argument" 2>&1 </dev/null || true) && ! is_recent "$said" "$version"; then
+        outdated="$outdated    $name $version, but \`$program $argument\` says: $said$newline"
+    fi
+done <<END
+$toolchains
+END
+if [ -n "$outdated" ]; then
+    printf 'Put these or later versions first on the PATH, then try again:\n\n%s\n' "$outdated" >&2
+    echo "\`.ci/toolchains.sh FOLDER\` installs GCC and Maven. After sudo, keep your PATH with \`sudo env PATH=\"\$PATH\" make ...\`." >&2
+    exit 1
+fi
 
 missing=''
 unnamed=''

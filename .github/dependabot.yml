@@ -5,7 +5,7 @@
 version: 2
 updates:
   - package-ecosystem: github-actions
-    directories: [/, /.github/actions/downloads]
+    directories: [/, /.github/actions/downloads, /.github/actions/toolchains]
     schedule: {interval: weekly}
     cooldown: {default-days: 7}
     groups:
@@ -33,7 +33,7 @@ updates:
         update-types: ["version-update:semver-major"]
 
   - package-ecosystem: gomod
-    directories: [/sdk/go, /sdk/go/tinkkms, /sdk/terraform, /interop-tests/kmip/openbao]
+    directories: [/sdk/go, /sdk/go/tinkkms, /sdk/terraform, /interop-tests/kmip/openbao, /interop-tests/cluster/linearizable]
     schedule: {interval: weekly}
     cooldown: {default-days: 7}
     groups:
@@ -59,8 +59,8 @@ updates:
     groups:
       linters: {patterns: ["*"]}
     ignore:
-      # The linters must run on Debian 12's Node.js 18.
-      - dependency-name: "*"
+      # typescript-eslint does not support TypeScript 7.
+      - dependency-name: typescript
         update-types: ["version-update:semver-major"]
 
   - package-ecosystem: pip

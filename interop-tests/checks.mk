@@ -255,7 +255,7 @@ releases.run = interop-tests/releases/tools.sh "$(CURDIR)/target/releases" \
 
 # Other programs, and input from outside
 
-kmip.about = has PyKMIP, MongoDB's driver, OpenBao's wrapper and Ceph use the KMIP listener; runs OASIS's cases; needs Go 1.25
+kmip.about = has PyKMIP, MongoDB's driver, OpenBao's wrapper and Ceph use the KMIP listener; runs OASIS's cases; needs Go
 kmip.packages = cluster kmip
 kmip.run = (cd interop-tests/kmip/openbao && go build -buildvcs=false -o "$(CURDIR)/target/kmip/" .) \
 	&& interop-tests/kmip/run.sh $(call unittests,kmip) $(if $(ONLY)$(CHECKS),,&& $(JUNIT) interop-tests KmipReplayTest)

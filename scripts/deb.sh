@@ -27,6 +27,7 @@ umask 022
 openssl=$(sed -n 's/^source=//p' "$dist/lib/native/libferrohsm-tls.properties" || true)
 [ -n "$openssl" ] || { echo "libferrohsm-tls.so was not built with the package libssl-dev: install that, and run make clean deb" >&2; exit 1; }
 
+scripts/no-search-path.sh "$dist"
 scripts/split.sh "$dist" "$work" "usr/lib/$triplet/pkcs11" lib/systemd/system
 # `server init` edits the configuration, so dpkg would ask about a conffile at every upgrade that changes it. postinst copies this one.
 mkdir -p "$work/ferrohsm/usr/share/ferrohsm"

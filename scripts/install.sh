@@ -18,6 +18,7 @@ case $2 in
     *) echo "PREFIX must be an absolute path, not \"$2\"" >&2; exit 2 ;;
 esac
 [ -x "$dist/bin/ferrohsm" ] || { echo "$dist does not contain the built product: run make dist" >&2; exit 2; }
+[ "$(id -u)" != 0 ] || "$(dirname "$0")/no-search-path.sh" "$dist"
 target=$stage$prefix/lib/ferrohsm
 
 # Root runs these files, so from their first moment they are the installer's, whoever built them, and nobody else can write to them.

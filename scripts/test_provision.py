@@ -13,13 +13,14 @@ ROOT = Path(__file__).resolve().parent.parent
 SCRIPT = ROOT / ".ci/provision.sh"
 
 
-def advice(manager: str, *sets: str, system: str = "Linux") -> str:
-    """The script's message to a user who is not root, on a machine with no program that the build needs."""
+def advice(manager: str, *sets: str, system: str = "Linux", **versions: str) -> str:
+    """The script's message to a user who is not root, on a machine with no program but those in `versions`."""
     with tempfile.TemporaryDirectory() as folder:
         for name in ("dirname", "cat", "readlink"):
             Path(folder, name).symlink_to(shutil.which(name) or name)
-        for name, body in ((manager, "echo was run >&2"), ("id", "echo 1000"), ("uname", f"echo {system}")):
-            Path(folder, name).write_text(f"#!/bin/sh\n{body}\n")
+        answers = {"id": "1000", "uname": system, manager: "was run >&2"} | versions
+        for name, answer in answers.items():
+            Path(folder, name).write_text(f"#!/bin/sh\necho {answer}\n")
             Path(folder, name).chmod(0o755)
         result = subprocess.run([SCRIPT, *sets], env={"PATH": folder}, capture_output=True, text=True, check=False)
     assert result.returncode == 1 and "was run" not in result.stderr, result
@@ -44,6 +45,17 @@ class ProvisionTest(unittest.TestCase):
         self.assertEqual(
             "Install what your system has for these Debian packages, then try again: openssl sqlite3 python3\n", said
         )
+
+    def test_toolchains_that_are_missing_or_too_old_are_named(self) -> None:
+        said = advice("apt-get", "build", "test", cc="12", python3="Python 3.9.18", cargo="cargo 1.100.0", node="v27.0.1")
+        self.assertEqual(
+            ["GCC 16, but `cc -dumpversion` says: 12", "Maven 3.10, but there is no mvn",
+             "Python 3.15, but `python3 --version` says: Python 3.9.18"],
+            re.findall(r"(?m)^    (.*)", said),
+        )
+
+    def test_recent_toolchains_leave_only_the_packages(self) -> None:
+        self.assertIn("apt-get install", advice("apt-get", "build", "lint-go", cc="16.2.0", mvn="", go="go version go1.27.5 linux/amd64"))
 
     def test_macos_is_told_what_builds_there(self) -> None:
         self.assertIn("brew install openjdk@17 maven && mvn verify", advice("brew", "build", system="Darwin"))

@@ -19,7 +19,6 @@ LEFT_OUT = {
     "admin-cli/src/test/go/verify/go.mod": "It has no dependencies.",
     "deploy/attested/Containerfile": "Its base is Debian 12, for which the packages are built.",
     "deploy/helm/ferrohsm/Chart.yaml": "It has no dependencies.",
-    "interop-tests/cluster/linearizable/go.mod": "Debian 12's Go must build it.",
     "interop-tests/consumer/*pom.xml": "They stand for users' projects, with some old versions on purpose.",
     "interop-tests/frameworks/*pom.xml": "They try the provider beside old libraries on purpose.",
     "interop-tests/service/spring-vault/pom.xml": "The check that uses it chooses the version.",

@@ -25,11 +25,8 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
         with:
           persist-credentials: false
-      - if: matrix.language == 'go'
-        uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e  # v7.0.0
-        with:
-          go-version: stable
-          cache: false
+      - if: matrix.language == 'go' || matrix.language == 'c-cpp'
+        uses: ./.github/actions/toolchains
       - if: matrix.language == 'c-cpp'
         run: make build-deps
       # Go and C are compiled: CodeQL cannot read Go otherwise, and the C code needs the headers and macros of its build.

@@ -41,18 +41,8 @@ jobs:
         with:
           persist-credentials: false
           fetch-depth: 0
+      - uses: ./.github/actions/toolchains
       - run: git config --system --add safe.directory '*' && apt-get update && make deps
-      - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e  # v7.0.0
-        with:
-          go-version: stable
-          cache: false
-      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020  # v7.0.0
-        with:
-          node-version: 20
-          package-manager-cache: false
-      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476  # v3.0.0
-        with:
-          micromamba-binary-path: /usr/local/bin/micromamba
       # The programs that Debian lacks.
       - if: startsWith(matrix.name, 'service-')
         run: micromamba create -qy -p /opt/programs --override-channels -c conda-forge etcd kubernetes-server vault=2.0
@@ -95,4 +85,5 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
         with:
           persist-credentials: false
+      - uses: ./.github/actions/toolchains
       - run: cargo update --manifest-path scripts/cross/openssl-source/Cargo.toml openssl-src && git diff --exit-code

@@ -29,11 +29,7 @@ jobs:
           java-version: |
             25
             17
-      # For the linters that the distribution lacks.
-      - if: matrix.part == 'daemon'
-        uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476  # v3.0.0
-        with:
-          micromamba-binary-path: /usr/local/bin/micromamba
+      - uses: ./.github/actions/toolchains
       - uses: ./.github/actions/downloads
         with:
           name: ${{ matrix.part }}
@@ -64,21 +60,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
-      # The oldest versions that the SDKs support.
-      - if: matrix.sdk == 'go' || matrix.sdk == 'terraform'
-        uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e  # v7.0.0
-        with:
-          go-version: "1.25"
-          cache: false
-      - if: matrix.sdk == 'python'
-        uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97  # v7.0.0
-        with:
-          python-version: "3.10"
-      - if: matrix.sdk == 'typescript'
-        uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020  # v7.0.0
-        with:
-          node-version: 20
-          package-manager-cache: false
+      - uses: ./.github/actions/toolchains
       - if: matrix.sdk == 'dotnet'
         uses: actions/setup-dotnet@a98b56852c35b8e3190ac28c8c2271da59106c68  # v6.0.0
         with:
@@ -91,9 +73,6 @@ jobs:
         with:
           name: sdk-${{ matrix.sdk }}
       - run: make sdk-test SDKS=${{ matrix.sdk }}
-        env:
-          # Staticcheck needs a newer Go than the SDK does.
-          GOTOOLCHAIN: auto
       - if: always()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f  # v7.0.0
         with:

@@ -39,7 +39,7 @@ def javascript(files: list[Path]) -> bool:
 
 
 def has_right_types(node: Path, sources: list[Path]) -> bool:
-    options = "--noEmit --strict --allowJs --checkJs --skipLibCheck --pretty false --target es2022 --module preserve"
+    options = "--noEmit --strict --allowJs --checkJs --skipLibCheck --pretty false --target es2025 --module preserve"
     result = subprocess.run(
         [node / "node_modules/.bin/tsc", *options.split(), "--typeRoots", node / "node_modules/@types", *sources],
         stdout=subprocess.PIPE, text=True, check=False)
@@ -60,7 +60,7 @@ def go(files: list[Path]) -> bool:
 
 
 def c(files: list[Path]) -> bool:
-    """In addition to the compiler's warnings, which the build turns into errors."""
+    """In addition to the compiler's warnings, which the build turns into errors. Debian's cppcheck knows no later standard."""
     tools.provision("lint-c")
     return run("cppcheck", "--quiet", "--error-exitcode=1", "--language=c", "--std=c11", "--inline-suppr",
                "--enable=warning,performance,portability", *files)

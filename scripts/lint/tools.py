@@ -9,22 +9,20 @@ from pathlib import Path
 
 CONFIG = Path("scripts/lint")
 FOLDER = Path("target/lint")
-# The last release that Debian 12's Go can build.
-ACTIONLINT = "v1.7.1"
+ACTIONLINT = "v1.7.12"
 HELM = "4"
 OPENTOFU = "1.11"
 TFLINT = "0.62"
 
 
 def provision(name: str) -> None:
-    """Installs a set of Debian packages, which the distribution pins."""
+    """Installs a set of Debian packages, which the distribution pins, and checks the toolchains that the set needs."""
     install(".ci/provision.sh", name)
 
 
 def python(program: str) -> Path:
     venv = FOLDER / "venv"
     if not is_current(venv, "requirements.txt"):
-        provision("lint-python")
         install(sys.executable, "-m", "venv", "--clear", venv)
         install(venv / "bin/pip", "install", "--quiet", "--disable-pip-version-check", "-r", CONFIG / "requirements.txt")
         shutil.copy(CONFIG / "requirements.txt", venv)
@@ -68,7 +66,7 @@ def helm() -> Path:
 
 
 def terraform() -> Path:
-    """The folder with tofu and tflint. Debian has neither, and its Go is too old to build them."""
+    """The folder with tofu and tflint. Debian has neither."""
     folder = FOLDER.resolve() / f"tofu-{OPENTOFU}-tflint-{TFLINT}"
     if not all((folder / "bin" / program).exists() for program in ("tofu", "tflint")):
         if not shutil.which("micromamba"):
