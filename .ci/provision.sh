@@ -4,7 +4,7 @@
 #
 # Installs what the build, the tests and the demo need and this machine lacks. Looks for commands and files first, so that
 # it costs nothing where all is there; runs apt-get only when something is missing and only when it may, and else names
-# the packages. With arguments, looks for those sets only: build demo test fuzz chroot engine image release large packages bench pages softhsm2-suites seals attested service monitoring cluster cosigners kmip network chart plot,
+# the packages. With arguments, looks for those sets only: build demo test fuzz chroot engine image release large packages bench pages softhsm2-suites seals attested service monitoring cluster cosigners kmip network chart plot venv,
 # lint, and lint-* for some linters. With dnf, pacman, apk or Homebrew it only names packages, from package-names.txt.
 set -u
 
@@ -94,6 +94,7 @@ releases /usr/lib/python3/dist-packages/cryptography python3-cryptography
 releases /usr/lib/python3/dist-packages/yaml python3-yaml
 cosigners curl         curl
 lint  git              git
+venv  /usr/lib/python3*/ensurepip python3-venv
 lint-shell shellcheck  shellcheck
 lint-c cppcheck        cppcheck
 fuzz  clang-22         clang-22
@@ -204,6 +205,7 @@ release         python3 --version    3.15  Python
 cross           python3 --version    3.15  Python
 test            cargo   --version    1.100 Rust
 cross           cargo   --version    1.100 Rust
+test            go      version      1.27  Go
 test            node    --version    26    Node.js
 lint-node       node    --version    26    Node.js
 lint-go         go      version      1.27  Go

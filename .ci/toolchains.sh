@@ -10,6 +10,8 @@ MAVEN=3.10.3
 
 [ $# = 1 ] || { echo "usage: toolchains.sh FOLDER" >&2; exit 2; }
 command -v micromamba >/dev/null || { echo "Install micromamba, which fetches GCC from conda-forge." >&2; exit 1; }
+# The machine's own JDK, if it has one, trusts the certificates of the machine's proxies and mirrors.
+jdk=$("$(dirname "$0")/../scripts/build-java.sh" 2>/dev/null || true)
 mkdir -p "$1/bin"
 cd "$1"
 folder=$PWD
@@ -34,8 +36,8 @@ for name in cc gcc; do
 done
 
 conda earlier-maven maven
-micromamba run --prefix "$folder/earlier-maven" mvn -q -B -ntp org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy \
-    "-Dartifact=org.apache.maven:apache-maven:$MAVEN:tar.gz:bin" "-DoutputDirectory=$folder"
+JAVA_HOME=${jdk:-$folder/earlier-maven/lib/jvm} earlier-maven/bin/mvn -q -B -ntp -U \
+    org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy "-Dartifact=org.apache.maven:apache-maven:$MAVEN:tar.gz:bin" "-DoutputDirectory=$folder"
 tar -xf "apache-maven-$MAVEN-bin.tar.gz"
 ln -sf "../apache-maven-$MAVEN/bin/mvn" bin/mvn
 rm -rf earlier-maven "apache-maven-$MAVEN-bin.tar.gz"

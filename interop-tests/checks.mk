@@ -360,7 +360,7 @@ pages.run = interop-tests/pages/run.sh dist $(PAGES)
 
 site.about = builds the manual as a site with search, in target/site/html
 site.needs =
-site.packages = lint-python
+site.packages = lint
 site.run = scripts/site/build.sh
 
 packages.about = as root: installs, upgrades (FROM a folder of earlier packages) and removes the release on a fresh Debian 12; tries the image
@@ -380,7 +380,7 @@ reproducible.run = scripts/reproducible.sh target/release
 # Benchmarks
 
 bench-core.about = the default: the library, the provider and the core. WHAT can also name a part of benchmarks/run.sh, such as jca
-bench-core.packages = build test bench cluster lint-python
+bench-core.packages = build test bench cluster venv
 bench-core.run = benchmarks/run.sh $(filter-out core,$(WHAT))
 
 bench-production.about = a server and a cluster with a policy, backups and an anchor, against Vault. ONLY (trips lock apply rates network size) and STORE (sqlite or postgres) select parts
@@ -434,11 +434,11 @@ bench-service.run = $(call service_check,bench)
 bench-service.alias = service-bench
 
 bench-kmip.about = Get and Locate against PyKMIP's server, and Locate among 1,000 and MANY (100,000) keys, in rounds of SECONDS (2)
-bench-kmip.packages = cluster lint-python
+bench-kmip.packages = cluster venv
 bench-kmip.run = interop-tests/kmip/run.sh bench.py $(or $(SECONDS),2) $(MANY)
 
 bench-commits.about = fsyncs and rates of KMIP Gets and counted signatures with 1 and 16 clients, in rounds of SECONDS (1)
-bench-commits.packages = cluster lint-python
+bench-commits.packages = cluster venv
 bench-commits.run = interop-tests/kmip/run.sh bench_commits.py $(SECONDS)
 
 bench-sdk.about = each SDK against a plain HTTP client, and its memory while it encrypts 1 GiB

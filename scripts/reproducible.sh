@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # reproducible.sh RELEASE: builds the current commit again, in another folder and time zone, and compares the result with the
-# release in that folder. Both must be built with the same versions of Debian's packages and of conda-forge's JDK.
+# release in that folder. Both must be built with the same GCC, Maven, Debian packages and JDK of conda-forge.
 set -euo pipefail
 release=$(realpath "$1")
 cd "$(dirname "$0")/.."

@@ -5,7 +5,7 @@
 
 PQ_PROCESSOR := $(shell $(CC) -dM -E -x c /dev/null 2>/dev/null | sed -nE 's/^.define __(x86_64|aarch64)__ 1$$/\1/p')
 NO_PQ := libferrohsm-pq.so was not built, so post-quantum keys are used in Java, which is slower. It needs an x86_64 or aarch64 \
-	processor, and cargo to fetch its sources (apt, dnf, apk: cargo; pacman: rust).
+	processor, and the cargo of Rust 1.100 to fetch its sources.
 
 # Third-party code is fetched and compiled into folders that are named after all it depends on, so switching branches does not redo that.
 digest = $(firstword $(shell cat $1 | cksum))

@@ -61,7 +61,7 @@ class Module:
                 "-encoding", self.pom.findtext("{*}properties/{*}project.build.sourceEncoding", ""),
                 *(argument.text or "" for argument in self.configuration("compiler").findall("{*}compilerArgs/*"))]
 
-    def test_settings(self, is_integration: bool, modules: Iterable["Module"]) -> TestSettings:
+    def test_settings(self, is_integration: bool, modules: Iterable[Module]) -> TestSettings:
         settings = self.configuration("failsafe" if is_integration else "surefire")
         properties = [f"-D{name}={value}" for name, value in children(settings, "{*}systemPropertyVariables/*").items()]
         class_path = [self.classes("test"), *self.dependencies("test")]
