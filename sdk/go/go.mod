@@ -1,3 +1,3 @@
 module github.com/ferrohsm/ferrohsm/sdk/go
 
-go 1.25
+go 1.27

@@ -322,11 +322,9 @@ func kindOf(err error) string {
 
 func describe(err error) object {
 	fields := object{"kind": kindOf(err), "text": fmt.Sprintf("%v %#v", err, err)}
-	var waiting *ApprovalRequired
-	var e *Error
-	if errors.As(err, &waiting) {
+	if waiting, ok := errors.AsType[*ApprovalRequired](err); ok {
 		fields["request"], fields["page"] = waiting.Request, waiting.Page
-	} else if errors.As(err, &e) {
+	} else if e, ok := errors.AsType[*Error](err); ok {
 		for name, value := range map[string]string{
 			"code": string(e.Code), "reason": string(e.Reason), "detail": e.Detail, "effect": string(e.Effect),
 			"instance": e.Instance, "request": e.Request, "page": e.Page,

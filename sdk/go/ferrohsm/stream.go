@@ -101,8 +101,7 @@ func (k *Key) decryptFileKey(ctx context.Context, encryptedKey, associatedData [
 	next := func(ctx context.Context) error {
 		return k.decryptFileKey(ctx, encryptedKey, associatedData, versions[1:], then)
 	}
-	var required *ApprovalRequired
-	if errors.As(err, &required) {
+	if required, ok := errors.AsType[*ApprovalRequired](err); ok {
 		required.nextVersion = next
 	} else if errors.Is(err, ErrInvalidCiphertext) {
 		return next(ctx)

@@ -1,6 +1,6 @@
 module github.com/ferrohsm/ferrohsm/sdk/go/tinkkms
 
-go 1.25.0
+go 1.27
 
 require (
 	github.com/ferrohsm/ferrohsm/sdk/go v1.2.0
@@ -8,9 +8,9 @@ require (
 )
 
 require (
-	golang.org/x/crypto v0.53.0 // indirect
-	golang.org/x/sys v0.46.0 // indirect
-	google.golang.org/protobuf v1.36.11 // indirect
+	golang.org/x/crypto v0.62.0 // indirect
+	golang.org/x/sys v0.51.0 // indirect
+	google.golang.org/protobuf v1.36.12 // indirect
 )
 
 replace github.com/ferrohsm/ferrohsm/sdk/go => ../

@@ -144,8 +144,7 @@ func (w *workspace) vote(verdict, request string) {
 
 // approved completes a change that somebody makes without Terraform.
 func (w *workspace) approved(err error) {
-	var waiting *ferrohsm.ApprovalRequired
-	if errors.As(err, &waiting) {
+	if waiting, ok := errors.AsType[*ferrohsm.ApprovalRequired](err); ok {
 		w.vote("approve", waiting.Request)
 		_, err = waiting.Result(w.Context())
 	}

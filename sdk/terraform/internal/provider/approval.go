@@ -21,8 +21,8 @@ const defaultWait = time.Minute
 // approved makes a change, and waits until the deadline if it needs approval. The deadline limits nothing else.
 func (p *hsmProvider) approved(ctx context.Context, deadline time.Time, change func(context.Context) error) error {
 	err := change(ferrohsm.ContextWithPurpose(ctx, p.purpose))
-	var waiting *ferrohsm.ApprovalRequired
-	if !errors.As(err, &waiting) {
+	waiting, ok := errors.AsType[*ferrohsm.ApprovalRequired](err)
+	if !ok {
 		return err
 	}
 	tflog.Warn(ctx, "Waiting for approval", map[string]any{"page": waiting.Page})
@@ -41,14 +41,12 @@ func report(diags *diag.Diagnostics, summary string, err error) bool {
 }
 
 func explain(err error) string {
-	var waiting *ferrohsm.ApprovalRequired
-	if errors.As(err, &waiting) {
+	if waiting, ok := errors.AsType[*ferrohsm.ApprovalRequired](err); ok {
 		return fmt.Sprintf("The change is still waiting for approval. Send this link to the approvers:\n\n  %s\n\n"+
 			"The request stays open, and the next apply takes it up. To wait longer, set timeouts in the resource.", waiting.Page)
 	}
 	text := strings.TrimPrefix(err.Error(), "ferrohsm: ")
-	var e *ferrohsm.Error
-	if errors.As(err, &e) && e.Page != "" && !strings.Contains(text, e.Page) {
+	if e, ok := errors.AsType[*ferrohsm.Error](err); ok && e.Page != "" && !strings.Contains(text, e.Page) {
 		text += "\n\n  " + e.Page
 	}
 	return text
