@@ -84,7 +84,7 @@ async function requestJwt(url: URL, token: string): Promise<string> {
   try {
     const answer = await new Promise<http.IncomingMessage>((resolve, reject) => {
       const request = url.protocol === "https:"
-        ? https.get(url, { ...options, agent: new https.Agent({ proxyEnv } as https.AgentOptions) })
+        ? https.get(url, { ...options, agent: new https.Agent({ proxyEnv }) })
         : http.get(url, options);
       request.on("response", resolve).on("error", reject);
     });

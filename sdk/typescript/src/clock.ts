@@ -22,8 +22,8 @@ const LONGEST_TIMER = 2 ** 31 - 1;
 
 /** The promise's value, or undefined when the time is up. It leaves neither a timer nor a listener behind. */
 export async function within<T>(promise: Promise<T>, milliseconds: number, signal?: AbortSignal): Promise<T | undefined> {
-  let end = (): void => undefined;
-  const ended = new Promise<undefined>((resolve) => (end = () => resolve(undefined)));
+  const { promise: ended, resolve } = Promise.withResolvers<undefined>();
+  const end = (): void => resolve(undefined);
   const timer = setTimeout(end, signal?.aborted ? 0 : Math.min(Math.max(milliseconds, 0), LONGEST_TIMER));
   signal?.addEventListener("abort", end);
   try {

@@ -78,7 +78,7 @@ export class Key {
     return this.#public.pem;
   }
 
-  /** This version's public key, for `node:crypto` and JWT libraries. Node.js 20 has no class for ML-DSA and ML-KEM. */
+  /** This version's public key, for `node:crypto` and JWT libraries. ML-DSA needs Node.js 24.6, and ML-KEM 24.7. */
   get publicKey(): KeyObject {
     if (this.#public?.key) return this.#public.key;
     throw new InvalidArgument(this.#public ? `this runtime has no ${this.type}: use publicPem`

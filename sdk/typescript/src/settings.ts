@@ -39,7 +39,7 @@ export interface Settings extends Options {
   clientKey?: string;
   /** Sends the requests in place of `node:https`. TLS is then this function's business. */
   fetch?: (url: string, init: RequestInit) => Promise<Response>;
-  /** Variables that name a proxy for https:// addresses, such as `process.env` with HTTPS_PROXY and NO_PROXY. It needs Node.js 24.5. */
+  /** Variables that name a proxy for https:// addresses, such as `process.env` with HTTPS_PROXY and NO_PROXY. */
   proxyEnv?: Record<string, string | undefined>;
   /** How many calls can be in progress. Others wait for their turn, within their time. The default is 32. */
   maxConcurrentCalls?: number;

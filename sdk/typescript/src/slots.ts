@@ -19,8 +19,8 @@ export class Slots {
       this.#free--;
       return true;
     }
-    let admit = (): void => undefined;
-    const admitted = new Promise<void>((resolve) => this.#waiting.add(admit = resolve));
+    const { promise: admitted, resolve: admit } = Promise.withResolvers<void>();
+    this.#waiting.add(admit);
     try {
       await within(admitted, timeoutMs, signal);
     } catch (error) {

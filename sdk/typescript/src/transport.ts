@@ -98,7 +98,7 @@ function failure(address: string, error: unknown, mayBeSent: boolean): FerroHsmE
 class NodeTransport implements Transport {
   readonly #plain = new http.Agent(POOL);
   readonly #context: () => SecureContext;
-  readonly #options: https.AgentOptions & Pick<Settings, "proxyEnv">;
+  readonly #options: https.AgentOptions;
   #secure: { context: SecureContext; agent: https.Agent }[] = [];
 
   constructor(context: () => SecureContext, proxyEnv: Settings["proxyEnv"]) {

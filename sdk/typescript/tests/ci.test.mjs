@@ -196,7 +196,7 @@ test("ML-DSA signs a set of any size, and no damaged signature verifies", async 
   }
 });
 
-test("the action signs a large file with ML-DSA", { skip: parseInt(process.versions.node) < 24 }, async (t) => {
+test("the action signs a large file with ML-DSA", async (t) => {
   const key = await hsm.createKey(newLabel(), "ml-dsa:65"), large = Buffer.alloc(2 ** 21 + 1), folder = folderWith(t, { large });
   const { code, log } = await act(t, folder, { "key": key.label, "public-key": key.publicPem, "files": "large" });
   assert.equal(code, 0, log);

@@ -14,5 +14,5 @@ npm install --offline --no-audit --no-fund --loglevel=error "$package" >/dev/nul
 ln -s "$sdk/node_modules/jose" node_modules/
 awk '/^```ts/ { inside = 1; next } inside && /^```/ { exit } inside' "$sdk/README.md" >first.ts
 awk '/^```/ { inside = $0 == "```ts"; next } inside' "$sdk/README.md" >all.ts
-"$sdk/node_modules/.bin/tsc" --strict --module nodenext --lib es2023,dom --types node --typeRoots "$sdk/node_modules/@types" first.ts all.ts
+"$sdk/node_modules/.bin/tsc" --strict --module nodenext --lib es2024,dom --types node --typeRoots "$sdk/node_modules/@types" first.ts all.ts
 node first.js | grep -x 'verified: true'

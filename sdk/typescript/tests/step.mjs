@@ -46,8 +46,7 @@ export async function act(t, folder, inputs, whileWaiting = () => assert.fail("i
   for (const [name, value] of Object.entries({ "url": process.env.FERROHSM_URL, "ca-file": process.env.FERROHSM_CA_FILE, ...inputs })) {
     env[`INPUT_${(env.FERROHSM_JWT ? name.replaceAll("-", "_") : name).toUpperCase()}`] = value;
   }
-  // Node.js 20 needs what tsc has made of the action.
-  const main = fileURLToPath(new URL(process.features.typescript ? `../ci/${program}.ts` : `../target/ci/${program}.js`, import.meta.url));
+  const main = fileURLToPath(new URL(`../ci/${program}.ts`, import.meta.url));
   const child = spawn(process.execPath, [main], { cwd: folder, env, stdio: ["ignore", "pipe", "inherit"], detached: true });
   t.after(() => child.exitCode ?? child.signalCode ?? process.kill(-child.pid, "SIGKILL"));
   const exit = once(child, "exit"), lines = [];
