@@ -47,7 +47,7 @@ class ProvisionTest(unittest.TestCase):
         )
 
     def test_toolchains_that_are_missing_or_too_old_are_named(self) -> None:
-        said = advice("apt-get", "build", "test", cc="12", python3="Python 3.9.18", cargo="cargo 1.100.0", node="v27.0.1")
+        said = advice("apt-get", "build", "test", cc="12", python3="Python 3.9.18", cargo="cargo 1.100.0", node="v27.0.1", go="go1.27")
         self.assertEqual(
             ["GCC 16, but `cc -dumpversion` says: 12", "Maven 3.10, but there is no mvn",
              "Python 3.15, but `python3 --version` says: Python 3.9.18"],
