@@ -3,6 +3,8 @@
 OUT := $(abspath ../../target/sdk/python)
 BIN := $(OUT)/bin
 TOOLS := $(OUT)/requirements-dev.txt
+# Tink has no build for Python 3.15.
+PYTHON := python$(shell cat .python-version)
 CONFORMANCE := ../conformance
 SERVICE := $(CONFORMANCE)/service.py --
 # Each case makes a client, which would parse all of the system's CA certificates again. No case uses them.
@@ -15,9 +17,8 @@ export PIP_DISABLE_PIP_VERSION_CHECK := 1
 
 tools: $(TOOLS)
 
-$(TOOLS): requirements-dev.txt
-	@../../.ci/provision.sh lint-python
-	@python3 -m venv --clear $(OUT)
+$(TOOLS): requirements-dev.txt .python-version
+	@$(PYTHON) -m venv --clear $(OUT)
 	@$(BIN)/pip install --quiet --no-compile -r $<
 	@cp $< $@
 
@@ -41,7 +42,7 @@ package: $(TOOLS)
 	@$(BIN)/python -m build --quiet --no-isolation --outdir $(OUT)/package
 
 install-test: package
-	@$(SERVICE) tests/install.sh $(OUT)/package
+	@$(SERVICE) tests/install.sh $(BIN)/python $(OUT)/package
 
 bench: $(TOOLS)
 	@$(SERVICE) sh -c '$(BIN)/python benchmark.py sign && $(BIN)/python benchmark.py stream'

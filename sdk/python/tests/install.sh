@@ -2,16 +2,16 @@
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# install.sh FOLDER: installs the wheel in FOLDER, and then the SDK from a git repository, into a new environment outside
-# the checkout, and runs the README's first example with each. It needs a service.
+# install.sh PYTHON FOLDER: installs the wheel in FOLDER, and then the SDK from a git repository, into a new environment
+# outside the checkout, and runs the README's first example with each. It needs a service.
 set -eu
-packages=$(realpath "$1") sdk=$(realpath "$(dirname "$0")/..")
+python=$1 packages=$(realpath "$2") sdk=$(realpath "$(dirname "$0")/..")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 unset PYTHONPATH PYTHONPYCACHEPREFIX
 cd "$work"
 awk '/^```python/ { inside = 1; next } inside && /^```/ { exit } inside' "$sdk/README.md" >example.py
-python3 -m venv venv
+"$python" -m venv venv
 
 try() {
     venv/bin/pip install --quiet "$1"

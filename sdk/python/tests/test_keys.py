@@ -5,7 +5,7 @@ import copy
 import hashlib
 import io
 import os
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 
 import jwt
 import pytest
@@ -24,7 +24,7 @@ PSS = padding.PSS(padding.MGF1(SHA256), padding.PSS.DIGEST_LENGTH)
 
 
 def self_signed(key, algorithm, **options):
-    name, now = x509.Name.from_rfc4514_string("CN=test"), datetime.now(timezone.utc)
+    name, now = x509.Name.from_rfc4514_string("CN=test"), datetime.now(UTC)
     return x509.CertificateBuilder(name, name, key.public_key(), 1, now, now + timedelta(days=1)).sign(key, algorithm, **options)
 
 
@@ -39,7 +39,8 @@ def test_a_key_signs_certificates(hsm, name, algorithm, options):
 @pytest.mark.parametrize(("name", "algorithm"), [("p384", "ES384"), ("rsa", "RS256"), ("rsa", "PS512"), ("ed", "EdDSA")])
 def test_pyjwt_takes_a_key(hsm, name, algorithm):
     key = hsm.key(name)
-    assert jwt.decode(jwt.encode({"sub": "alice"}, key, algorithm), key.public_key(), [algorithm]) == {"sub": "alice"}
+    private, public = jwt.Key.load(key, algorithm), jwt.Key.load(key.public_key(), algorithm)
+    assert jwt.decode(jwt.encode({"sub": "alice"}, private, algorithm), public, [algorithm]) == {"sub": "alice"}
 
 
 def test_a_salt_that_the_service_would_not_use_is_refused(hsm):

@@ -3,10 +3,10 @@
 """Calls that wait for approval. Such a call is suspended, and goes on from there once its result has been fetched."""
 import math
 from collections.abc import Callable
-from typing import Any, Generic
+from typing import Any
 
 from . import _operations
-from ._effects import Answer, Flow, Pause, T, Waiting
+from ._effects import Answer, Flow, Pause, Waiting
 from ._session import Session
 from .errors import DeadlineExceeded, FerroHsmError, InvalidArgument, InvalidCiphertext
 
@@ -24,7 +24,7 @@ class ApprovalRequired(FerroHsmError):
 
     request: str
     page: str
-    _call: "Call[Any]"
+    _call: Call[Any]
 
     def result(self, timeout: float | None = None) -> Any:
         """Waits for the decision, finishes the call, and returns what it would have returned.
@@ -55,7 +55,7 @@ class ApprovalRequired(FerroHsmError):
         return type(self), self.args, {name: value for name, value in vars(self).items() if name != "_call"}
 
 
-class Call(Generic[T]):
+class Call[T]:
     def __init__(self, session: Session, flow: Flow[T], run: Callable[[Flow[Any]], Any]) -> None:
         self.session, self.run, self._flow = session, run, flow
         self._waiting: Waiting | None = None

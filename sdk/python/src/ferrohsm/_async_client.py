@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The client for asyncio."""
 from collections.abc import AsyncIterator, Callable, Iterable, Mapping
-from typing import Any
+from typing import Any, Self
 
 from . import _async_key as async_key
 from . import _models as models
@@ -11,9 +11,9 @@ from . import _uses as uses
 from ._approvals import Call
 from ._async_key import AsyncKey
 from ._async_transport import AsyncTransport
-from ._client import BaseClient, C
+from ._client import BaseClient
 from ._credentials import Credential
-from ._effects import Flow, T
+from ._effects import Flow
 from ._models import ApprovalRequest, Explanation, Identity, Jwt, JwtCheck, KeyInfo
 from ._operations import StateChange
 from ._settings import Tls
@@ -29,7 +29,7 @@ class AsyncClient(BaseClient):
     def _open(self, tls: Tls, credential: Credential, limit: int) -> None:
         self._transport = AsyncTransport(tls, credential, self._session.clock, limit)
 
-    async def __aenter__(self: C) -> C:
+    async def __aenter__(self) -> Self:
         return self
 
     async def __aexit__(self, *error: object) -> None:
@@ -39,13 +39,13 @@ class AsyncClient(BaseClient):
         """Closes the connections. The client's keys then no longer work."""
         await self._transport.close()
 
-    async def _run(self, flow: Flow[T]) -> T:
+    async def _run[T](self, flow: Flow[T]) -> T:
         return await self._transport.run(Call(self._session, flow, self._transport.run).start())
 
     async def _key(self, source: Flow[KeyInfo], version: int | None = None) -> AsyncKey:
         return await self._run(async_key.build(self._session, self._transport, uses.pin(self._session, source, version)))
 
-    async def _pages(self, path: str, query: dict[str, Any], read: Callable[[Any], T]) -> AsyncIterator[T]:
+    async def _pages[T](self, path: str, query: dict[str, Any], read: Callable[[Any], T]) -> AsyncIterator[T]:
         while True:
             items, query["cursor"] = await self._run(operations.page(self._session, path, query, read))
             for item in items:

@@ -14,7 +14,7 @@ from . import _streams as streams
 from . import _uses as uses
 from ._approvals import Call
 from ._async_transport import AsyncTransport
-from ._effects import Flow, T
+from ._effects import Flow
 from ._keys import KeyDescription
 from ._session import Session
 from ._streams import Source, Target
@@ -30,18 +30,18 @@ class AsyncKey(KeyDescription):
     def __init__(self, session: Session, transport: AsyncTransport, pinned: Pinned) -> None:
         self._session, self._transport, self._pinned = session, transport, pinned
 
-    async def _run(self, flow: Flow[T]) -> T:
+    async def _run[T](self, flow: Flow[T]) -> T:
         return await self._transport.run(Call(self._session, flow, self._transport.run).start())
 
     def public_key(self) -> Any:
         """The public key as an object of `cryptography`, which works without the service."""
         return self._public()
 
-    async def latest(self) -> "AsyncKey":
+    async def latest(self) -> AsyncKey:
         """Returns the newest version of the key that has this label now."""
         return await self._run(build(self._session, self._transport, uses.latest(self._session, self._pinned)))
 
-    def with_options(self, *, timeout: float | None = None, approval_wait: float | None = None, purpose: str | None = None) -> "AsyncKey":
+    def with_options(self, *, timeout: float | None = None, approval_wait: float | None = None, purpose: str | None = None) -> AsyncKey:
         """Returns the same version with other options, which are those of `AsyncClient`."""
         session = self._session.with_options(timeout=timeout, approval_wait=approval_wait, purpose=purpose)
         return AsyncKey(session, self._transport, self._pinned)

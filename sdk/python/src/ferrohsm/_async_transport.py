@@ -13,7 +13,7 @@ import anyio.to_thread
 import httpcore
 
 from ._credentials import Credential, FromFunction
-from ._effects import Answer, Authenticate, Clock, Flow, Pause, Queue, Read, Send, T, Write
+from ._effects import Answer, Authenticate, Clock, Flow, Pause, Queue, Read, Send, Write
 from ._settings import Tls
 from ._transport import HTTP_ERRORS, POOL, SLOW_CREDENTIAL, answer_of, append, failure_of, request_of
 from .errors import DeadlineExceeded, FerroHsmError, InvalidSettings
@@ -47,7 +47,7 @@ class _LoopState:
         return loop.is_closed() if isinstance(loop, asyncio.AbstractEventLoop) else getattr(self.lifetime, "ag_frame", None) is None
 
 
-async def _closing(pools: list[httpcore.AsyncConnectionPool]) -> AsyncGenerator[None, None]:
+async def _closing(pools: list[httpcore.AsyncConnectionPool]) -> AsyncGenerator[None]:
     """An event loop closes its suspended generators before it ends. Afterwards, nothing could close its connections."""
     try:
         yield
@@ -62,7 +62,7 @@ class AsyncTransport:
         self._states: dict[object, _LoopState] = {}
         self._is_closed = False
 
-    async def run(self, flow: Flow[T]) -> T:
+    async def run[T](self, flow: Flow[T]) -> T:
         value: Any = None
         try:
             while True:

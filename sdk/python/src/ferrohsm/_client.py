@@ -3,7 +3,7 @@
 """The client for code that blocks, and the settings that it shares with `AsyncClient`."""
 import copy
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from typing import Any, TypeVar, overload
+from typing import Any, Self, overload
 
 from . import _credentials as credentials
 from . import _keys as keys
@@ -12,17 +12,14 @@ from . import _operations as operations
 from . import _settings as settings
 from . import _uses as uses
 from ._approvals import Call
-from ._effects import Clock, Flow, T
+from ._effects import Clock, Flow
 from ._health import Health
-from ._keys import K
 from ._models import ApprovalRequest, Explanation, Identity, Jwt, JwtCheck, KeyInfo
 from ._operations import StateChange
 from ._session import Session
 from ._settings import File
 from ._transport import Transport
 from .errors import InvalidArgument, InvalidSettings
-
-C = TypeVar("C", bound="BaseClient")
 
 
 class BaseClient:
@@ -65,14 +62,14 @@ class BaseClient:
         raise NotImplementedError
 
     @classmethod
-    def from_env(cls: type[C], **overrides: Any) -> C:
+    def from_env(cls, **overrides: Any) -> Self:
         """Reads FERROHSM_URL, FERROHSM_CA_FILE, FERROHSM_CREDENTIAL_FILE, FERROHSM_CLIENT_CERT and FERROHSM_CLIENT_KEY.
 
         Arguments of the constructor replace or add to them. Separate several addresses with commas or spaces.
         """
         return cls(**settings.from_environment(overrides))
 
-    def with_options(self: C, *, timeout: float | None = None, approval_wait: float | None = None, purpose: str | None = None) -> C:
+    def with_options(self, *, timeout: float | None = None, approval_wait: float | None = None, purpose: str | None = None) -> Self:
         """Returns a client with other options. It shares this one's connections, so closing either closes both."""
         other = copy.copy(self)
         other._session = self._session.with_options(timeout=timeout, approval_wait=approval_wait, purpose=purpose)
@@ -91,7 +88,7 @@ class Client(BaseClient):
     def _open(self, tls: settings.Tls, credential: credentials.Credential, limit: int) -> None:
         self._transport = Transport(tls, credential, self._session.clock, limit)
 
-    def __enter__(self: C) -> C:
+    def __enter__(self) -> Self:
         return self
 
     def __exit__(self, *error: object) -> None:
@@ -101,13 +98,13 @@ class Client(BaseClient):
         """Closes the connections. The client's keys then no longer work."""
         self._transport.close()
 
-    def _run(self, flow: Flow[T]) -> T:
+    def _run[T](self, flow: Flow[T]) -> T:
         return self._transport.run(Call(self._session, flow, self._transport.run).start())
 
     def _key(self, source: Flow[KeyInfo], version: int | None = None) -> Any:
         return self._run(keys.build(self._session, self._transport, uses.pin(self._session, source, version)))
 
-    def _pages(self, path: str, query: dict[str, Any], read: Callable[[Any], T]) -> Iterator[T]:
+    def _pages[T](self, path: str, query: dict[str, Any], read: Callable[[Any], T]) -> Iterator[T]:
         while True:
             items, query["cursor"] = self._run(operations.page(self._session, path, query, read))
             yield from items
@@ -119,11 +116,11 @@ class Client(BaseClient):
         return self._run(operations.whoami(self._session))
 
     @overload
-    def key(self, label: str, kind: type[K], *, version: int | None = None) -> K: ...
+    def key[K: keys.Key](self, label: str, kind: type[K], *, version: int | None = None) -> K: ...
     @overload
     def key(self, label: str, *, version: int | None = None) -> Any: ...
 
-    def key(self, label: str, kind: type[K] | None = None, *, version: int | None = None) -> Any:
+    def key[K: keys.Key](self, label: str, kind: type[K] | None = None, *, version: int | None = None) -> Any:
         """Returns a version of a key, by default the newest, as the subclass of `Key` for its type.
 
         With a `kind`, such as `ECKey`, any other type is refused, and type checkers know the result.

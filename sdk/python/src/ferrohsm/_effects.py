@@ -5,15 +5,13 @@ import json
 import time
 from collections.abc import Callable, Generator
 from dataclasses import dataclass
-from typing import Any, TypeAlias, TypeVar
+from typing import Any
 
 import anyio
 from cryptography.exceptions import UnsupportedAlgorithm
 
 from ._settings import Address
 from .errors import UnexpectedAnswer
-
-T = TypeVar("T")
 
 
 class Clock:
@@ -42,7 +40,7 @@ class Answer:
     headers: dict[str, str]
     body: bytes
 
-    def read(self, reader: Callable[[bytes], T]) -> T:
+    def read[T](self, reader: Callable[[bytes], T]) -> T:
         try:
             return reader(self.body)
         except (ValueError, TypeError, LookupError, AttributeError, RecursionError, UnsupportedAlgorithm):
@@ -50,7 +48,7 @@ class Answer:
         raise UnexpectedAnswer(f"the answer, with status {self.status}, is not what FerroHSM's API describes. "
                                "Check the address, and any proxy in front of it", status_code=self.status, effect="unknown")
 
-    def json(self, reader: Callable[[Any], T]) -> T:
+    def json[T](self, reader: Callable[[Any], T]) -> T:
         return self.read(lambda body: reader(json.loads(body)))
 
 
@@ -107,4 +105,4 @@ class Waiting:
     result: str
 
 
-Flow: TypeAlias = Generator[Send | Authenticate | Queue | Pause | Read | Write | Waiting, Any, T]
+type Flow[T] = Generator[Send | Authenticate | Queue | Pause | Read | Write | Waiting, Any, T]

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Keys of a `Client`. The private ones extend `cryptography`'s classes, and so work wherever those do."""
 from collections.abc import Iterable, Sequence
-from typing import Any, NoReturn, TypeVar
+from typing import Any, NoReturn, Self
 
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes
@@ -14,15 +14,13 @@ from . import _files as file_sets
 from . import _streams as streams
 from . import _uses as uses
 from ._approvals import Call
-from ._effects import Flow, T
+from ._effects import Flow
 from ._models import KeyInfo
 from ._session import Session
 from ._streams import Source, Target
 from ._transport import Transport
 from ._uses import Buffer, Pinned
 from .errors import InvalidArgument, NotExportable
-
-K = TypeVar("K", bound="Key")
 
 
 class KeyDescription:
@@ -77,22 +75,22 @@ class Key(KeyDescription):
     def __init__(self, session: Session, transport: Transport, pinned: Pinned) -> None:
         self._session, self._transport, self._pinned = session, transport, pinned
 
-    def _run(self, flow: Flow[T]) -> T:
+    def _run[T](self, flow: Flow[T]) -> T:
         return self._transport.run(Call(self._session, flow, self._transport.run).start())
 
     def latest(self) -> Any:
         """Returns the newest version of the key that has this label now."""
         return self._run(build(self._session, self._transport, uses.latest(self._session, self._pinned)))
 
-    def with_options(self: K, *, timeout: float | None = None, approval_wait: float | None = None, purpose: str | None = None) -> K:
+    def with_options(self, *, timeout: float | None = None, approval_wait: float | None = None, purpose: str | None = None) -> Self:
         """Returns the same version with other options, which are those of `Client`."""
         session = self._session.with_options(timeout=timeout, approval_wait=approval_wait, purpose=purpose)
         return self.__class__(session, self._transport, self._pinned)
 
-    def __copy__(self: K) -> K:
+    def __copy__(self) -> Self:
         return self
 
-    def __deepcopy__(self: K, memo: dict[Any, Any]) -> K:
+    def __deepcopy__(self, memo: dict[Any, Any]) -> Self:
         return self
 
 

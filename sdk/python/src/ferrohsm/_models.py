@@ -2,16 +2,15 @@
 # SPDX-License-Identifier: Apache-2.0
 """What the service tells about keys, requests and the client. Fields that it adds later are ignored."""
 import base64
-import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import Any, TypeVar
+from typing import Any
 
-T = TypeVar("T")
+_time = datetime.fromisoformat
 
 
-def typed(value: object, kind: type[T]) -> T:
+def typed[T](value: object, kind: type[T]) -> T:
     if not isinstance(value, kind):
         raise TypeError(kind)
     return value
@@ -27,11 +26,6 @@ def decode(text: object) -> bytes:
 
 def _texts(values: object) -> tuple[str, ...]:
     return tuple(typed(value, str) for value in typed(values, list))
-
-
-def _time(text: str) -> datetime:
-    # Python 3.10 reads neither Z nor nanoseconds.
-    return datetime.fromisoformat(re.sub(r"\.\d+", lambda fraction: fraction[0].ljust(7, "0")[:7], text).replace("Z", "+00:00"))
 
 
 @dataclass(frozen=True)

@@ -8,7 +8,7 @@ from typing import Any, Literal
 from urllib.parse import quote
 
 from . import _models as models
-from ._effects import Answer, Flow, T
+from ._effects import Answer, Flow
 from ._models import ApprovalRequest, Explanation, Identity, Jwt, JwtCheck, KeyInfo, typed
 from ._session import Session
 from .errors import InvalidArgument, UnexpectedAnswer
@@ -53,7 +53,7 @@ def whoami(session: Session) -> Flow[Identity]:
     return (yield from session.call("GET", "whoami")).json(models.identity)
 
 
-def page(session: Session, path: str, query: Mapping[str, Any], read: Callable[[Any], T]) -> Flow[tuple[list[T], str | None]]:
+def page[T](session: Session, path: str, query: Mapping[str, Any], read: Callable[[Any], T]) -> Flow[tuple[list[T], str | None]]:
     def items(json: Any) -> tuple[list[T], str | None]:
         cursor = json.get("next") or None
         if cursor and cursor == query.get("cursor"):

@@ -29,7 +29,7 @@ class Session:
     clock: Clock
     options: Options
 
-    def with_options(self, **changes: Any) -> "Session":
+    def with_options(self, **changes: Any) -> Session:
         return replace(self, options=replace(self.options, **_present(changes)))
 
     def call(self, method: str, path: str, body: Mapping[str, Any] | bytes | None = None, *, query: Mapping[str, Any] | None = None,

@@ -13,7 +13,7 @@ from typing import Any
 import httpcore
 
 from ._credentials import Credential, FromFunction
-from ._effects import Answer, Authenticate, Clock, Flow, Pause, Queue, Read, Send, T, Write
+from ._effects import Answer, Authenticate, Clock, Flow, Pause, Queue, Read, Send, Write
 from ._settings import Tls
 from ._slots import Slots
 from .errors import ConnectionFailed, DeadlineExceeded, FerroHsmError, InvalidSettings, UnexpectedAnswer
@@ -89,7 +89,7 @@ class _Stream(httpcore.NetworkStream):
     def close(self) -> None:
         self._stream.close()
 
-    def start_tls(self, ssl_context: ssl.SSLContext, server_hostname: str | None = None, timeout: float | None = None) -> "_Stream":
+    def start_tls(self, ssl_context: ssl.SSLContext, server_hostname: str | None = None, timeout: float | None = None) -> _Stream:
         return _Stream(self._stream.start_tls(ssl_context, server_hostname, _remaining(timeout)))
 
     def get_extra_info(self, info: str) -> Any:
@@ -113,7 +113,7 @@ class Transport:
         self._limit, self._slots = limit, (os.getpid(), Slots(limit))
         self._is_closed = False
 
-    def run(self, flow: Flow[T]) -> T:
+    def run[T](self, flow: Flow[T]) -> T:
         value: Any = None
         try:
             while True:

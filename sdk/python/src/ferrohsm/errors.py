@@ -3,8 +3,8 @@
 """Everything that the SDK raises. No error's text contains a credential, or data that was sent or received."""
 from typing import Any, ClassVar
 
-_BY_CODE: dict[str, type["FerroHsmError"]] = {}
-_BY_REASON: dict[tuple[str, str], type["FerroHsmError"]] = {}
+_BY_CODE: dict[str, type[FerroHsmError]] = {}
+_BY_REASON: dict[tuple[str, str], type[FerroHsmError]] = {}
 
 
 class FerroHsmError(Exception):
