@@ -23,18 +23,22 @@ has() {
 }
 
 has_go() {
-    has go && go env GOVERSION | awk -F . '{ exit $2 + 0 < 25 }'
+    has go && go env GOVERSION | awk -F . '{ exit $2 + 0 < 27 }'
+}
+
+has_node() {
+    has npm && node --version | tr -d v | awk -F . '{ recent = $1 > 24 || ($1 == 24 && $2 >= 5) } END { exit !recent }'
 }
 
 # Prints what the SDK needs, unless the machine has it.
 lacking() {
     case $1 in
-        go) has_go || echo 'Go 1.25' ;;
-        python) python3 -c 'import sys; sys.exit(sys.version_info < (3, 10))' 2>/dev/null || echo 'Python 3.10' ;;
+        go) has_go || echo 'Go 1.27' ;;
+        python) (cd python && read -r version <.python-version && { "python$version" -c '' 2>/dev/null || echo "Python $version"; }) ;;
         java) has mvn || echo Maven ;;
         dotnet) dotnet/dotnet.sh --list-sdks 2>/dev/null | grep -q '^10\.' || echo '.NET 10' ;;
-        typescript) { has npm && node -e 'process.exit(+(parseInt(process.versions.node) < 20))'; } || echo 'Node.js 20' ;;
-        terraform) { has_go && has "${TOFU:-tofu}"; } || echo 'Go 1.25 and OpenTofu' ;;
+        typescript) has_node || echo 'Node.js 24.5' ;;
+        terraform) { has_go && has "${TOFU:-tofu}"; } || echo 'Go 1.27 and OpenTofu' ;;
     esac
 }
 
