@@ -25,7 +25,7 @@ END
 # Maven never downloads a release again once it is in the cache.
 downloads=$here/../../target/downloads
 rm -rf "$downloads/org/ferrohsm"
-mvn -q -B -ntp "-Dmaven.repo.local=$downloads" org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies -DoutputDirectory=lib
+mvn -q -B -ntp "-Dmaven.repo.local=$downloads" org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies -DoutputDirectory=lib
 test "$(find lib -type f | wc -l)" -eq 1
 cmp lib/*.jar repository/org/ferrohsm/ferrohsm-sdk/*/*.jar
 "$JAVA_HOME/bin/javac" -cp 'lib/*' Example.java
