@@ -14,7 +14,7 @@ apt-get download -qq libc6 libgcc-s1 2>/dev/null
 for package in *.deb; do
     dpkg-deb -x "$package" root
 done
-micromamba create --quiet --yes --always-copy --prefix "$work/root/opt/python" --override-channels -c conda-forge python=3.13 pip
+micromamba create --quiet --yes --always-copy --prefix "$work/root/opt/python" --override-channels -c conda-forge python=3.15 pip
 root/opt/python/bin/python -m pip install --quiet --disable-pip-version-check --root-user-action ignore "$project/sdk/python"
 
 build() { buildah --storage-driver vfs --root "$work/storage" --runroot "$work/run" "$@"; }

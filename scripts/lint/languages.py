@@ -39,6 +39,7 @@ NAMES = {
     "Makefile": Language.BUILD,
     **dict.fromkeys(["LICENSE", ".gitignore", ".gitattributes", "Containerfile", "compiler-commands", "eslint.config.mjs"], Language.DATA),
     "Cargo.lock": Language.DATA,
+    ".python-version": Language.DATA,
 }
 
 # Test inputs have any name, so in their folders only these suffixes are taken for source code.

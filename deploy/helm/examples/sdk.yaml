@@ -19,7 +19,7 @@ spec:
     seccompProfile: {type: RuntimeDefault}
   containers:
     - name: sign
-      # Any image with Python, after `pip install ./sdk/python`.
+      # Any image with Python 3.14 or later, after `pip install ./sdk/python`.
       image: localhost/shop:1
       command:
         - python
