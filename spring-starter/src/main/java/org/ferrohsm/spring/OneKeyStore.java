@@ -10,6 +10,7 @@ import java.security.Key;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
 import java.security.KeyStoreSpi;
+import java.security.Provider;
 import java.security.ProviderException;
 import java.security.cert.Certificate;
 import java.util.Collections;
@@ -21,8 +22,11 @@ import org.jspecify.annotations.Nullable;
 
 /** A read-only key store with one key pair. A key manager on the token's own would read, and could choose, all its keys. */
 class OneKeyStore extends KeyStore {
+    /** A provider without services, which is never registered. Tomcat asks a key store for the name of its provider. */
+    private static final Provider PROVIDER = new Provider("FerroHSM-SSL-bundle", "1", "One key of a token") {};
+
     OneKeyStore(String alias, Supplier<KeyVersion> version) {
-        super(new Entries(alias, version), null, "FERROHSM");
+        super(new Entries(alias, version), PROVIDER, "FERROHSM");
         try {
             load(null, null);
         } catch (IOException | GeneralSecurityException e) {
