@@ -19,7 +19,8 @@ static CK_ULONG out[3 * PLACES], number;
 static CK_OBJECT_HANDLE found, second;
 static CK_OBJECT_HANDLE aes, rsa_private, rsa_public, ec_private, ec_public, wrapper, gcm_wrapper, extractable, kem_public,
     kem_private, stored, stored_on_token;
-static CK_BYTE text[16] = "sixteen letters!", iv[16] = {1}, tag[16], padded[32], signature[256], recoverable[256], wrapped[64],
+[[gnu::nonstring]] static CK_BYTE text[16] = "sixteen letters!";
+static CK_BYTE iv[16] = {1}, tag[16], padded[32], signature[256], recoverable[256], wrapped[64],
                gcm_wrapped[128], sealed[16], sealed_tag[16], encapsulated[2048], state[4096], point[160], made_iv[12], wrap_iv[12],
                wrap_tag[16], unwrap_iv[12], unwrap_tag[16];
 static CK_ULONG wrapped_length = sizeof wrapped, gcm_wrapped_length = sizeof gcm_wrapped, state_length = sizeof state,

@@ -12,7 +12,8 @@ CK_FUNCTION_LIST_3_2 *p11;
 CK_SESSION_HANDLE session;
 CK_OBJECT_HANDLE aes, ec_public, ec_private;
 CK_BBOOL yes = CK_TRUE, no = CK_FALSE;
-CK_BYTE data[40] = "a message of more than two blocks ......", out[512], tag[16], iv[12];
+[[gnu::nonstring]] CK_BYTE data[40] = "a message of more than two blocks ......";
+CK_BYTE out[512], tag[16], iv[12];
 CK_BYTE aad[3] = {1, 2, 3};
 CK_MECHANISM gcm = {CKM_AES_GCM, NULL, 0}, ecdsa = {CKM_ECDSA_SHA256, NULL, 0}, sha256 = {CKM_SHA256, NULL, 0};
 
