@@ -294,8 +294,8 @@ while read -r set program argument version name; do
     # shellcheck disable=SC2086 # CC may have arguments
     if ! has $program; then
         outdated="$outdated    $name $version, but there is no $program$newline"
-    elif [ "$argument" != - ] && said=$($program "$argument" 2>&1 </dev/null || true) && ! is_recent "$said" "$version"; then
-        outdated="$outdated    $name $version, but \`$program $argument\` says: $said$newline"
+    elif [ "$argument" != - ] && ! { said=$($program "$argument" </dev/null) && is_recent "$said" "$version"; }; then
+        outdated="$outdated    $name $version, but \`$program $argument\` says: ${said:-nothing}$newline"
     fi
 done <<END
 $toolchains

@@ -15,7 +15,7 @@ if [ -n "$arm_jdk" ]; then
     arch=arm64 triplet=aarch64-linux-gnu strip=aarch64-linux-gnu-strip
 else
     arch=$(dpkg --print-architecture) strip=strip
-    triplet=$(dpkg-architecture -qDEB_HOST_MULTIARCH 2>/dev/null || gcc -dumpmachine)
+    triplet=$(dpkg-architecture -qDEB_HOST_MULTIARCH 2>/dev/null || gcc -print-multiarch)
 fi
 version=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' pom.xml | head -n 1 | sed 's/-SNAPSHOT/~snapshot/')
 SOURCE_DATE_EPOCH=$(git log -1 --format=%ct 2>/dev/null || stat -c %Y pom.xml)

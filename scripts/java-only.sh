@@ -12,7 +12,7 @@ trap 'rm -rf "$work"' EXIT
 mkdir -p target "$work/bin" "$work/sources"
 git ls-files -z --cached --others --exclude-standard | tar --null -T - -cf - | tar -xf - -C "$work/sources"
 # Maven's own launcher needs these.
-for program in uname dirname ls expr tr ${PROGRAMS:-}; do
+for program in uname dirname ls expr tr sed ${PROGRAMS:-}; do
     ln -sf "$(command -v "$program")" "$work/bin"
 done
 maven=$(command -v mvn)

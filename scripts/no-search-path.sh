@@ -5,6 +5,7 @@
 # no-search-path.sh DIST: fails if a program or library there names an absolute folder to search for libraries (RPATH or RUNPATH).
 # Some compilers, such as conda-forge's, add their own folder. Whoever can write to it could then run code in root's processes.
 set -eu
+command -v readelf >/dev/null || { echo "Install binutils, whose readelf checks the built libraries." >&2; exit 1; }
 found=$(find "$1/bin" "$1/lib" -type f \( -name '*.so' -o -perm -u+x \) -exec sh -c '
     for file; do
         LC_ALL=C readelf -d "$file" 2>/dev/null | grep -Eq "\((RPATH|RUNPATH)\).*(\[|[^ ]:)/" && echo "  $file"

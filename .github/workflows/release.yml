@@ -42,8 +42,8 @@ jobs:
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - run: apt-get update && DEBIAN_FRONTEND=noninteractive apt-get -y upgrade && scripts/openssl-current.sh
       - run: make release RELEASE_URL="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/releases/download/$GITHUB_REF_NAME"
-      - name: List Debian's packages, whose versions a second build needs
-        run: dpkg-query --show
+      - name: List the packages whose versions a second build needs
+        run: dpkg-query --show && micromamba list --prefix /opt/toolchains/gcc
       - run: .github/assets.sh target/release target/assets
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f  # v7.0.0
         with:

@@ -27,5 +27,5 @@ fi
 
 if [ ! -x "$folder/moto/bin/moto_server" ]; then
     python3 -m venv "$folder/moto"
-    "$folder/moto/bin/pip" install --quiet --disable-pip-version-check 'moto[kms,s3]==5.2.5' flask flask-cors
+    "$folder/moto/bin/pip" install --quiet --disable-pip-version-check 'moto[kms,s3]==5.2.7' flask flask-cors
 fi

@@ -110,7 +110,7 @@ class Application:
 
 
 class SpringTest(unittest.TestCase):
-    BOOT = "4.2.0"
+    BOOT = "4.2.1"
     project: Path
     jar: Path
 
@@ -119,6 +119,7 @@ class SpringTest(unittest.TestCase):
         cls.project = scratch() / "shop"
         shutil.copytree(HERE / "spring", cls.project)
         pom = cls.project / "pom.xml"
+        assert SpringTest.BOOT in pom.read_text(), "BOOT must be the version in spring/pom.xml"
         pom.write_text(pom.read_text().replace(SpringTest.BOOT, cls.BOOT))
         Machine().maven(cls.project, "-DskipTests", "package")
         cls.jar = cls.project / "target/shop-1.jar"

@@ -10,12 +10,14 @@ runs:
         micromamba-binary-path: /usr/local/bin/micromamba
     - run: .ci/toolchains.sh /opt/toolchains && echo /opt/toolchains/bin >>"$GITHUB_PATH"
       shell: bash
-    # The last version is the default. The Python SDK's tests use the first.
-    - uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97  # v7.0.0
-      with:
-        python-version: |
-          3.14
-          3.15
+    # The builds of setup-python need a newer glibc than the jobs' Debian 12 has. The Python SDK's tests use 3.14.
+    - run: |
+        for version in 3.14 3.15; do
+          micromamba create -qy -p "/opt/python-$version" --override-channels -c conda-forge "python=$version"
+          ln -sf "/opt/python-$version/bin/python$version" /opt/toolchains/bin
+        done
+        ln -sf python3.15 /opt/toolchains/bin/python3
+      shell: bash
     - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e  # v7.0.0
       with:
         go-version: "1.27"
