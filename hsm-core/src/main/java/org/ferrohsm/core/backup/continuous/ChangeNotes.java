@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
@@ -61,7 +60,19 @@ public final class ChangeNotes implements LayeredStore.Interceptor {
      */
     private volatile long ownEnd = NONE;
 
-    private volatile LongConsumer onUrgent = number -> {};
+    private volatile Listener onUrgent = (records, change) -> {};
+
+    /** Receives each commit that changes keys or rights. */
+    interface Listener {
+        /**
+         * Reports one commit. The change note's number alone would not do: after the database's administrator has put
+         * an older journal back, a new change note can have a number that a backup already has.
+         *
+         * @param records the length of the audit log after the commit, or -1 if the commit has added no record
+         * @param change the number of the commit's change note
+         */
+        void committed(long records, long change);
+    }
 
     private record Noted<T>(T result, long end, long urgent) {}
 
@@ -88,8 +99,7 @@ public final class ChangeNotes implements LayeredStore.Interceptor {
         return notes;
     }
 
-    /** Sets the listener that receives the number of the change note after each commit that changes keys or rights. */
-    void onUrgent(LongConsumer listener) {
+    void onUrgent(Listener listener) {
         onUrgent = listener;
     }
 
@@ -103,7 +113,7 @@ public final class ChangeNotes implements LayeredStore.Interceptor {
             ownEnd = noted.end;
         }
         if (noted.urgent != NONE) {
-            onUrgent.accept(noted.urgent);
+            onUrgent.committed(noted.end, noted.urgent);
         }
         return noted.result;
     }

@@ -98,7 +98,7 @@ public final class ContinuousBackups implements AutoCloseable {
     public List<PlaceSender> connect() {
         if (isOn()) {
             parts.entries().bind(parts.audit().id());
-            parts.notes().onUrgent(change -> senders.forEach(sender -> sender.want(0, change)));
+            parts.notes().onUrgent((records, change) -> senders.forEach(sender -> sender.want(records, change)));
         } else if (!parts.store().read(this::recorded).isEmpty()) {
             othersSend = !parts.store()
                     .read(tx -> PlaceNames.origin(parts.entries(), tx))
