@@ -63,6 +63,7 @@ final class RowMoves {
                 (world, dice) -> Outcome.of(
                         () -> Disasters.goBack(world, dice, (same, rows) -> world.site.database.rewind(rows)))));
         moves.add(new Move("undo-in-part", Move.Player.DATABASE_TABLES, RowMoves::undoInPart));
+        moves.add(new Move("older-journal", Move.Player.DATABASE_TABLES, OlderJournal::play));
         return moves;
     }
 

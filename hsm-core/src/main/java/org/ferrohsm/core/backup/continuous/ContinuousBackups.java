@@ -259,17 +259,22 @@ public final class ContinuousBackups implements AutoCloseable {
     /** Whether there is a change of keys or rights that no backup place has yet. */
     public boolean hasUnsent() {
         return hasPlaces()
-                && parts.store().read(tx -> {
-                    Optional<Journal> journal = Journal.load(parts.entries(), tx);
-                    return names(tx).stream()
-                            .map(name -> state(tx, name).chain)
-                            .noneMatch(chain -> chain != null
-                                    && journal.filter(known -> known.id.equals(
-                                                            chain.start().journal())
-                                                    && known.urgent
-                                                            <= chain.end().change())
-                                            .isPresent());
-                });
+                && parts.store()
+                        .read(tx -> names(tx).stream()
+                                .map(name -> state(tx, name).chain)
+                                .noneMatch(chain -> chain != null && hasAllChanges(tx, chain)));
+    }
+
+    /**
+     * Whether neither the journal nor the audit log shows a change of keys or rights that the chain lacks. The journal
+     * alone would not do, because the database's administrator can put an older one back.
+     */
+    private boolean hasAllChanges(StoreReader tx, Chain chain) {
+        return Journal.load(parts.entries(), tx)
+                        .filter(journal -> journal.id.equals(chain.start().journal()))
+                        .filter(journal -> journal.urgent <= chain.end().change())
+                        .isPresent()
+                && !Increments.hasChangeAfter(tx, chain.end());
     }
 
     public List<PlaceStatus> places() {

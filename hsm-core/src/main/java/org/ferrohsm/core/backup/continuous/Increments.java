@@ -12,11 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import org.ferrohsm.audit.log.AuditHead;
 import org.ferrohsm.audit.log.Checkpoints;
 import org.ferrohsm.audit.log.Segments;
 import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.audit.record.Impact;
 import org.ferrohsm.audit.tlog.TreeHash;
 import org.ferrohsm.core.backup.Change;
 import org.ferrohsm.core.backup.Increment;
@@ -166,7 +169,7 @@ final class Increments {
                         head.count(),
                         journal.last),
                 changes(tx, changed),
-                records(tx, end, head, noted),
+                records(tx, end, head, (event, index) -> noted.get(index) || !needsNote(event)),
                 Checkpoints.ENTRY.get(tx).orElse(null),
                 AuditHead.ENTRY.stored(tx).orElseThrow());
         byte[] file = increment.seal(parts.keys().get().current(), parts.random());
@@ -210,10 +213,38 @@ final class Increments {
     }
 
     /**
-     * Reads the audit records for an increment, and checks their hash chain. A record that changes a token's state root
-     * must be covered by a change note, so that rolling back the journal cannot hide a change.
+     * Returns whether the audit log shows a change of keys or rights after a chain's end. It also returns true if the
+     * records after that end are damaged, or too many to read.
      */
-    private static List<AuditRow> records(StoreReader tx, Chain.End end, AuditHead head, BitSet noted) {
+    static boolean hasChangeAfter(StoreReader tx, Chain.End end) {
+        AuditHead head = AuditHead.claimedBy(tx);
+        if (head.count() - end.records() > PlacePlan.RECORDS_PER_INCREMENT) {
+            return true;
+        }
+        try {
+            records(tx, end, head, (event, index) -> !Impact.of(event).isLasting());
+            return false;
+        } catch (Gap gap) {
+            return true;
+        }
+    }
+
+    /**
+     * Returns whether the transaction that wrote this event must have a change note. The audit log decides that,
+     * because the database's administrator can hide change notes by putting an older journal back.
+     */
+    private static boolean needsNote(AuditEvent event) {
+        return Impact.of(event).isLasting() || (event.stateRoot() != null && !event.is(AuditAction.TOKEN_STATE));
+    }
+
+    /**
+     * Reads the audit records after a chain's end, and checks their hash chain.
+     *
+     * @param isAccepted tests each record's event, with its index in the result
+     * @throws Gap if a record is missing, damaged or not accepted
+     */
+    private static List<AuditRow> records(
+            StoreReader tx, Chain.End end, AuditHead head, BiPredicate<AuditEvent, Integer> isAccepted) {
         int count = (int) (head.count() - end.records());
         List<AuditRow> records = count > 0 ? tx.audit(end.records(), count) : List.of();
         if (Segments.first(tx) >= end.records()) {
@@ -228,7 +259,7 @@ final class Increments {
                     || !Digest.wrap(record.previous()).equals(last)) {
                 throw damagedLog();
             }
-            if (record.event().stateRoot() != null && !record.event().is(AuditAction.TOKEN_STATE) && !noted.get(i)) {
+            if (!isAccepted.test(record.event(), i)) {
                 throw new Gap(ChainReason.NO_NOTES);
             }
             last = Digest.wrap(TreeHash.leaf(row.record()));

@@ -40,7 +40,9 @@ record PlacePlan(
     /** How many steps a sender waits for another process to send its own change of keys or rights. */
     private static final int TAKEOVER_STEPS = 2;
 
-    private static final int RECORDS_PER_INCREMENT = 20_000;
+    /** How many new audit records make an increment due before its minute has passed. */
+    static final int RECORDS_PER_INCREMENT = 20_000;
+
     private static final int MOST_INCREMENTS = 5000;
     private static final int MOST_LOST_PER_MINUTE = 5;
 

@@ -225,6 +225,25 @@ class ContinuousBackupsTest {
     }
 
     @Test
+    void the_administrator_of_the_database_cannot_hide_that_a_changed_pin_is_in_no_backup() throws IOException {
+        try (HsmFixture fixture = store.openWithToken()) {
+            ContinuousBackups backups = fixture.hsm.continuousBackups();
+            Session session = login(fixture);
+            save(fixture);
+            store.unmount(fixture);
+            byte[] journal = journal(fixture).orElseThrow();
+            fixture.hsm.sessions().setPin(session, HsmFixture.pin(HsmFixture.PIN), HsmFixture.pin("another PIN"));
+            backups.flush();
+            store.tamper(tx -> tx.putEntry(Scopes.STORE, "audit.backup.journal", journal));
+            assertTrue(backups.hasUnsent());
+            store.mount();
+            save(fixture);
+            assertFalse(backups.hasUnsent());
+            assertEquals(2, store.chains().size(), "only a full backup can have the PIN");
+        }
+    }
+
+    @Test
     void a_key_whose_row_is_changed_before_it_is_sent_never_counts_as_saved() throws IOException {
         try (HsmFixture fixture = store.openWithToken()) {
             ContinuousBackups backups = fixture.hsm.continuousBackups();
