@@ -5,6 +5,8 @@ package org.ferrohsm.interop.simulator;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.ferrohsm.core.backup.continuous.ContinuousBackups;
+import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.store.entry.EntryKind;
 
 /**
@@ -31,9 +33,13 @@ final class OlderJournal {
             world.awaitSenders();
             putBack(world, older);
         }
-        Outcome changed = change(world, dice);
+        String kind = dice.word("change", "pin", "without-setting", "denial", "any");
+        Outcome changed = change(world, dice, kind);
         if (!isBeforeChange) {
             putBack(world, older);
+        }
+        if (kind.equals("denial") && changed.isDone()) {
+            requireSavedOrWarned(world);
         }
         // A call that has no text cannot warn, so the nodes get a second to send its change.
         if (changed.text().isEmpty()) {
@@ -54,12 +60,35 @@ final class OlderJournal {
         world.site.database.change(journal(world), older);
     }
 
-    private static Outcome change(World world, Dice dice) {
-        return switch (dice.word("change", "pin", "without-setting", "any")) {
+    private static Outcome change(World world, Dice dice, String kind) {
+        return switch (kind) {
             case "pin" -> Moves.named("C_SetPIN").play(world, dice);
             case "without-setting" -> runWithoutSetting(world, "key suspend " + world.setup.name(dice));
+            case "denial" -> Move.attempt(() -> deny(world));
             default -> Moves.nested(world, dice);
         };
+    }
+
+    /** Opens a request, lets the place get it, and has an approver deny it. */
+    private static Outcome deny(World world) {
+        Outcome asked = world.honest.once(
+                Account.ROOT, "user add dev --request " + world.newFile("request", Prepared.file("dev.request")));
+        Ballots.Ballot ballot = world.ballots.namedIn(asked).orElseThrow(() -> new Impossible("there is no request"));
+        world.awaitSenders();
+        return Prepared.VOTERS.stream()
+                .filter(voter -> world.ballots.isAsked(ballot, voter))
+                .findFirst()
+                .map(voter -> world.ballots.vote(ballot, voter, Verdict.DENY))
+                .orElseThrow(() -> new Impossible("nobody is asked"));
+    }
+
+    /** Makes the call with which `approval deny` ends. A restore cannot show a lost denial, because it ends all requests. */
+    private static void requireSavedOrWarned(World world) {
+        ContinuousBackups backups = world.node.runtime().continuousBackups();
+        long position = backups.position();
+        if (world.node.user(Account.ROOT).direct().store().saveChanges().isEmpty() && !backups.isSaved(position)) {
+            world.fail(Check.TRUTH, "nothing warns of a denial that is in no backup", "");
+        }
     }
 
     /** Runs a command in a process of its own that lacks {@code backup.to}, so that only the nodes can send its change. */

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.audit.record.Impact;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.core.token.Identities;
 import org.ferrohsm.core.token.UncheckedStore;
@@ -21,8 +22,9 @@ import org.ferrohsm.store.api.StoreWriter;
  * Intercepts the store's transactions, and adds a change note ({@link Note}) to each one that changes rows. The senders
  * build increments from these change notes.
  *
- * <p>A transaction that only appends audit records gets no change note. If this process also wrote the preceding
- * record, it does not update the {@link Journal} either, so using a key costs no extra write.
+ * <p>A transaction that only appends audit records gets no change note, unless a record {@linkplain #needsNote needs
+ * one}. If this process also wrote the preceding record, it does not update the {@link Journal} either, so using a key
+ * costs no extra write.
  */
 public final class ChangeNotes implements LayeredStore.Interceptor {
     /** The most change notes that are kept for a backup place that lags behind. Beyond that, it gets a full backup. */
@@ -125,7 +127,12 @@ public final class ChangeNotes implements LayeredStore.Interceptor {
         }
         long first = hasRecords ? writer.records.get(0).seq() : count(tx);
         long end = first + writer.records.size();
-        if (first == ownEnd && !writer.hasChangedRows()) {
+        List<AuditRecord> records = writer.records.stream()
+                .map(row -> AuditRecord.parse(row.record()))
+                .toList();
+        boolean getsNote = writer.hasChangedRows()
+                || records.stream().map(AuditRecord::event).anyMatch(ChangeNotes::needsNote);
+        if (first == ownEnd && !getsNote) {
             return new Noted<>(result, end, NONE);
         }
         Optional<Journal> stored = Journal.load(entries, tx);
@@ -138,10 +145,7 @@ public final class ChangeNotes implements LayeredStore.Interceptor {
             return new Noted<>(result, NONE, NONE);
         }
         Journal journal = checked(tx, stored, first);
-        List<AuditRecord> records = writer.records.stream()
-                .map(row -> AuditRecord.parse(row.record()))
-                .toList();
-        long urgent = writer.hasChangedRows() && addNote(tx, journal, writer, first, records) ? journal.last : NONE;
+        long urgent = getsNote && addNote(tx, journal, writer, first, records) ? journal.last : NONE;
         if (hasRecords) {
             journal.boot = records.get(0).boot();
         }
@@ -169,13 +173,27 @@ public final class ChangeNotes implements LayeredStore.Interceptor {
         }
         boolean isUrgent = writer.isIncomplete
                 || writer.rows.keySet().stream().anyMatch(name -> name.kind() != Note.Kind.ENTRY)
-                || records.stream()
-                        .map(AuditRecord::event)
-                        .anyMatch(event -> event.result().equals(AuditEvent.OK) && !USES.contains(event.operation()));
+                || records.stream().map(AuditRecord::event).anyMatch(ChangeNotes::makesUrgent);
         if (isUrgent) {
             journal.urgent = number;
         }
         return isUrgent;
+    }
+
+    /**
+     * Whether the transaction that writes this event gets a change note even if it changes no row. A sender requires
+     * that change note, so the database's administrator cannot hide a change by putting an older journal back.
+     */
+    static boolean needsNote(AuditEvent event) {
+        Impact impact = Impact.of(event);
+        return impact.isLasting()
+                || impact == Impact.COUNT
+                || (event.stateRoot() != null && !event.is(AuditAction.TOKEN_STATE));
+    }
+
+    /** Whether a change note that covers this event must be sent at once. */
+    static boolean makesUrgent(AuditEvent event) {
+        return event.result().equals(AuditEvent.OK) && !USES.contains(event.operation());
     }
 
     /**

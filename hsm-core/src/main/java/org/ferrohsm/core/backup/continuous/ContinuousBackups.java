@@ -256,7 +256,7 @@ public final class ContinuousBackups implements AutoCloseable {
         }
     }
 
-    /** Whether there is a change of keys or rights that no backup place has yet. */
+    /** Whether there is a change of keys or rights that no backup place has yet, or that cannot be ruled out. */
     public boolean hasUnsent() {
         return hasPlaces()
                 && parts.store()
@@ -432,8 +432,8 @@ public final class ContinuousBackups implements AutoCloseable {
 
     /**
      * Sends all pending changes before the process exits, and waits for a limited time. If a change of keys or rights
-     * is then still in no backup place, it prints a warning to standard error. If the senders were not started, it does
-     * not wait, and they send in their next steps.
+     * may then still be in no backup place, it prints a warning to standard error. If the senders were not started, it
+     * does not wait, and they send in their next steps.
      */
     public void flush() {
         if (closed || !isOn()) {

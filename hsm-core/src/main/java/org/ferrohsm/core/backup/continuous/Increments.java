@@ -16,10 +16,8 @@ import java.util.function.BiPredicate;
 import org.ferrohsm.audit.log.AuditHead;
 import org.ferrohsm.audit.log.Checkpoints;
 import org.ferrohsm.audit.log.Segments;
-import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.AuditRecord;
-import org.ferrohsm.audit.record.Impact;
 import org.ferrohsm.audit.tlog.TreeHash;
 import org.ferrohsm.core.backup.Change;
 import org.ferrohsm.core.backup.Increment;
@@ -169,7 +167,7 @@ final class Increments {
                         head.count(),
                         journal.last),
                 changes(tx, changed),
-                records(tx, end, head, (event, index) -> noted.get(index) || !needsNote(event)),
+                records(tx, end, head, (event, index) -> noted.get(index) || !ChangeNotes.needsNote(event)),
                 Checkpoints.ENTRY.get(tx).orElse(null),
                 AuditHead.ENTRY.stored(tx).orElseThrow());
         byte[] file = increment.seal(parts.keys().get().current(), parts.random());
@@ -214,7 +212,7 @@ final class Increments {
 
     /**
      * Returns whether the audit log shows a change of keys or rights after a chain's end. It also returns true if the
-     * records after that end are damaged, or too many to read.
+     * records after that end are damaged, pruned, or too many to read.
      */
     static boolean hasChangeAfter(StoreReader tx, Chain.End end) {
         AuditHead head = AuditHead.claimedBy(tx);
@@ -222,19 +220,11 @@ final class Increments {
             return true;
         }
         try {
-            records(tx, end, head, (event, index) -> !Impact.of(event).isLasting());
+            records(tx, end, head, (event, index) -> !(ChangeNotes.needsNote(event) && ChangeNotes.makesUrgent(event)));
             return false;
         } catch (Gap gap) {
             return true;
         }
-    }
-
-    /**
-     * Returns whether the transaction that wrote this event must have a change note. The audit log decides that,
-     * because the database's administrator can hide change notes by putting an older journal back.
-     */
-    private static boolean needsNote(AuditEvent event) {
-        return Impact.of(event).isLasting() || (event.stateRoot() != null && !event.is(AuditAction.TOKEN_STATE));
     }
 
     /**

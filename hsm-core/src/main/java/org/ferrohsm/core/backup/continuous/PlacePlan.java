@@ -40,7 +40,10 @@ record PlacePlan(
     /** How many steps a sender waits for another process to send its own change of keys or rights. */
     private static final int TAKEOVER_STEPS = 2;
 
-    /** How many new audit records make an increment due before its minute has passed. */
+    /**
+     * How many new audit records make an increment due before its minute has passed. A search for unsent changes reads
+     * no more than that.
+     */
     static final int RECORDS_PER_INCREMENT = 20_000;
 
     private static final int MOST_INCREMENTS = 5000;

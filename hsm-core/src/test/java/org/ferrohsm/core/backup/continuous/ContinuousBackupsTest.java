@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.admin.OtherHistory;
 import org.ferrohsm.core.backup.ChainFile;
 import org.ferrohsm.core.fixture.BackedUpStore;
@@ -119,6 +120,21 @@ class ContinuousBackupsTest {
                     records(daemon, AuditAction.BACKUP_PLACE).stream()
                             .map(event -> event.text("change").orElseThrow())
                             .toList());
+        }
+    }
+
+    @Test
+    void the_record_of_a_change_that_alters_no_row_needs_no_full_backup() throws IOException {
+        try (HsmFixture fixture = store.openWithToken()) {
+            key(fixture, login(fixture), "first");
+            // The front of a shared key writes such a record for each dealing.
+            fixture.hsm
+                    .auditLog()
+                    .append(AuditEvent.of(AuditAction.KEY_SHARE)
+                            .object(objects(fixture.hsm).get(0), 1)
+                            .build());
+            save(fixture);
+            assertEquals(1, store.chains().size());
         }
     }
 
