@@ -62,7 +62,7 @@ public final class EntryMerge {
             case KEY_STATE_STAMP, OLD_COUNT -> {}
             case DESTROYED_KEY ->
                 writes.add(tx -> {
-                    if (tx.objectVersion(token, UUID.fromString(id)).isPresent() == (theirs == null)) {
+                    if (hasObject(tx, id) == (theirs == null)) {
                         take.accept(tx);
                     }
                 });
@@ -78,6 +78,17 @@ public final class EntryMerge {
                 }
             }
         }
+    }
+
+    /** Whether the token has an object with this id. A salvage also copies planted entries, whose names need not end in an id. */
+    private boolean hasObject(StoreWriter tx, String id) {
+        UUID object;
+        try {
+            object = UUID.fromString(id);
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+        return tx.objectVersion(token, object).isPresent();
     }
 
     /** A user who was added and removed here leaves the PINs as they were. Only the login mark, which is never removed, shows that. */
