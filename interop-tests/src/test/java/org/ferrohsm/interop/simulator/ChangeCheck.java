@@ -322,7 +322,7 @@ final class ChangeCheck {
                 checkAttributes(old, key, false);
                 if (key.state() != old.state()
                         && key.state() != KeyState.TRASHED
-                        && (old.state() != KeyState.ACTIVE || key.state() != KeyState.SUSPENDED)) {
+                        && (!old.canBeSuspended() || key.state() != KeyState.SUSPENDED)) {
                     require(administration, "a protected key gets another state", namesOf(old));
                 }
             }

@@ -15,6 +15,7 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.crypto.object.KeyStatus;
+import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.VersionId;
 
@@ -72,6 +73,12 @@ record Key(UUID id, String value, KeyState state, AttributeSet attributes) {
     /** Whether its state forbids every use without votes. */
     boolean isStopped() {
         return state == KeyState.SUSPENDED || state.isHidden();
+    }
+
+    /** Whether the emergency stop applies to it. A KMIP client can also fetch a planned or retired key (docs/spec/held-keys.md). */
+    boolean canBeSuspended() {
+        return state == KeyState.ACTIVE
+                || (KmipKey.is(attributes) && (state == KeyState.PLANNED || state == KeyState.RETIRED));
     }
 
     boolean isLike(Key other) {
