@@ -79,6 +79,8 @@ class UnsavedKeysCommandTest extends KmipFixture {
                 String.valueOf(failure.getMessage()), folder.resolve("place").toString());
         assertArrayEquals(VALUE, fetch(credential, saved));
         assertContains(exits(0, "key suspend db1/old" + USER).err(), "not saved yet");
+        assertContains(
+                exits(0, "token unlock --new-pin env:PIN --so-pin env:SO_PIN").err(), "not saved yet");
         assertContains(exits(15, "doctor").out(), "has been failing since");
 
         comeBack();

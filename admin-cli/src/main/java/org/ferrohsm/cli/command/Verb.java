@@ -35,7 +35,7 @@ public abstract class Verb implements Callable<Integer> {
             }
             invocation.writesResultTo(file);
         }
-        invocation.unsaved().expect(spec == null ? "" : spec.name());
+        invocation.unsaved().expect(spec);
         while (true) {
             try {
                 ExitCode exit = run();
