@@ -157,6 +157,7 @@ public final class BackupHistory {
         ByteBuffer in = ByteBuffer.wrap(stored);
         return stored.length == LENGTH && in.get() == FORMAT
                 ? Optional.of(new Backup(in.getInt(), in.getLong(), new UUID(in.getLong(), in.getLong())))
+                        .filter(backup -> backup.number > 0)
                 : Optional.empty();
     }
 

@@ -42,12 +42,12 @@ public final class EntryMerge {
     private void plan(EntryKind kind, String name, boolean isOnlyTheirs) {
         byte[] ours = sides.ours().entry(token, name).orElse(null);
         byte[] theirs = sides.theirs().entry(token, name).orElse(null);
-        String id = name.substring(name.lastIndexOf('/') + 1);
         Consumer<StoreWriter> take =
                 theirs == null ? tx -> tx.removeEntry(token, name) : tx -> tx.putEntry(token, name, theirs);
         switch (kind) {
             case KEY_BINDING ->
-                writes.add(tx -> bindings.merge(tx, sides.theirs(), token, id, isOnlyTheirs && !onlyRestricts));
+                writes.add(tx -> bindings.merge(
+                        tx, sides.theirs(), token, afterPrefix(kind, name), isOnlyTheirs && !onlyRestricts));
             case ENCRYPTION_COUNT -> takeIf(Arrays.compareUnsigned(theirs, ours) > 0, take);
             // Another mark only ends logins.
             case LOGIN_MARK -> {
@@ -62,7 +62,7 @@ public final class EntryMerge {
             case KEY_STATE_STAMP, OLD_COUNT -> {}
             case DESTROYED_KEY ->
                 writes.add(tx -> {
-                    if (hasObject(tx, id) == (theirs == null)) {
+                    if (hasObject(tx, afterPrefix(kind, name)) == (theirs == null)) {
                         take.accept(tx);
                     }
                 });
@@ -80,15 +80,18 @@ public final class EntryMerge {
         }
     }
 
-    /** Whether the token has an object with this id. A salvage also copies planted entries, whose names need not end in an id. */
+    /**
+     * Returns all of an entry's name that follows its kind's prefix. A salvage also copies planted entries, so that text can have
+     * slashes, and need not be an id. {@code key/x/NAME} must not be taken for {@code key/NAME}.
+     */
+    private static String afterPrefix(EntryKind kind, String name) {
+        return name.substring(kind.entryName("").length());
+    }
+
     private boolean hasObject(StoreWriter tx, String id) {
-        UUID object;
-        try {
-            object = UUID.fromString(id);
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
-        return tx.objectVersion(token, object).isPresent();
+        return Identities.parse(id)
+                .filter(object -> tx.objectVersion(token, object).isPresent())
+                .isPresent();
     }
 
     /** A user who was added and removed here leaves the PINs as they were. Only the login mark, which is never removed, shows that. */

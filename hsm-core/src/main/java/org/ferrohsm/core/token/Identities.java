@@ -42,6 +42,15 @@ public final class Identities {
                 (bits.getLeastSignificantBits() & ~TIME_BITS) | (millis & TIME_BITS));
     }
 
+    /** Reads an id that is written exactly as {@link UUID#toString} writes it. Returns empty for any other text. */
+    static Optional<UUID> parse(String text) {
+        try {
+            return Optional.of(UUID.fromString(text)).filter(id -> id.toString().equals(text));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
     /** When an object or its original was created. Earlier releases did not always record that. */
     public static Optional<Long> created(UUID id) {
         return id.version() == WITH_TIME ? Optional.of(id.getLeastSignificantBits() & TIME_BITS) : Optional.empty();

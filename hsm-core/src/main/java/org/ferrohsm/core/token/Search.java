@@ -8,7 +8,6 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -151,7 +150,7 @@ final class Search {
             Map<IndexColumn, byte[]> columns,
             Consumer<ObjectPosition> visitor) {
         if (uniqueId != null) {
-            rowId(uniqueId)
+            Identities.parse(new String(uniqueId.asBytes(), StandardCharsets.US_ASCII))
                     .flatMap(id -> store.lookup(reader -> reader.object(keys.token(), id)))
                     .filter(row -> columns.entrySet().stream()
                             .allMatch(column -> Arrays.equals(
@@ -165,15 +164,6 @@ final class Search {
             page = store.lookup(reader -> reader.findObjects(keys.token(), columns, after, PAGE));
             page.forEach(visitor);
         } while (page.size() == PAGE);
-    }
-
-    private static Optional<UUID> rowId(AttributeValue uniqueId) {
-        String text = new String(uniqueId.asBytes(), StandardCharsets.US_ASCII);
-        try {
-            return Optional.of(UUID.fromString(text)).filter(id -> id.toString().equals(text));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
     }
 
     private boolean opens(ObjectPosition position, Template uncovered, TokenKeys keys) {

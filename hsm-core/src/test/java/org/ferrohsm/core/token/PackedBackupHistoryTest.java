@@ -37,6 +37,21 @@ class PackedBackupHistoryTest {
     }
 
     @Test
+    void a_planted_entry_with_a_number_below_one_counts_as_missing() {
+        try (TokenStore store = Stores.open("memory:")) {
+            store.write(tx -> {
+                BackupHistory.add(tx, new UUID(0, 1), 1000);
+                BackupHistory.pack(tx);
+                byte[] planted = tx.entry(Scopes.STORE, "backups").orElseThrow();
+                Arrays.fill(planted, 1, 1 + Integer.BYTES, (byte) 0);
+                tx.putEntry(Scopes.STORE, "backups", planted);
+                assertEquals(List.of(), BackupHistory.having(tx, new UUID(0, 0)));
+                return true;
+            });
+        }
+    }
+
+    @Test
     void packing_leaves_two_entries_that_name_the_same_backups() {
         UUID ofUnknownAge = new UUID(0, 0);
         try (TokenStore store = Stores.open("memory:")) {
