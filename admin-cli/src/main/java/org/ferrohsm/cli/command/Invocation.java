@@ -17,6 +17,7 @@ import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.Output;
 import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.config.ConfigValues;
 import org.ferrohsm.core.config.IneffectiveSetting;
 import org.ferrohsm.core.fault.Fault;
@@ -134,6 +135,11 @@ public final class Invocation implements AutoCloseable {
         HsmConfig config = backend.configure(values);
         Invocation holder = shell == null || options.secrets.isGiven() ? this : shell;
         return holder.options.secrets.isGiven() ? config.withSecrets(holder::secrets) : config;
+    }
+
+    /** The configuration with another store, such as the one that a copy or a salvage fills. */
+    public HsmConfig configWithStore(String url) {
+        return backend.configure(ConfigValues.load(surroundings(), Map.of(ConfigKey.STORE.key(), url)));
     }
 
     /** Unlike {@link #config}, this also works on a network client, which can still call the HTTP service. */

@@ -12,7 +12,6 @@ import org.ferrohsm.core.backup.BackupContents;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.boot.StoreMaintenance;
-import org.ferrohsm.core.config.ConfigKey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -40,7 +39,7 @@ public final class StoreCopy extends Verb {
     @Override
     protected ExitCode run() {
         HsmConfig source = invocation.config();
-        HsmConfig target = HsmConfig.load(invocation.surroundings(), Map.of(ConfigKey.STORE.key(), url));
+        HsmConfig target = invocation.configWithStore(url);
         BackupContents copied = new StoreMaintenance(source, Machine.clock()).copyTo(target, force);
         invocation
                 .output()

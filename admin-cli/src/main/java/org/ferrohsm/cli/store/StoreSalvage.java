@@ -41,7 +41,7 @@ public final class StoreSalvage extends Verb {
     @Override
     protected ExitCode run() {
         HsmConfig damaged = invocation.config();
-        HsmConfig target = HsmConfig.load(invocation.surroundings(), Map.of(ConfigKey.STORE.key(), url));
+        HsmConfig target = invocation.configWithStore(url);
         HsmSalvage.Salvaged salvaged;
         SecretBytes secrets = invocation.secrets();
         try (Ceremony ceremony = new Ceremony(damaged.seals(), System::nanoTime)) {
@@ -56,6 +56,11 @@ public final class StoreSalvage extends Verb {
         lines.add(
                 "Somebody may have rolled keys, tags or PINs back to an older state. Check them before you start any program, as"
                         + " docs/runbooks/damaged-store.md describes.");
+        if (!damaged.values().words(ConfigKey.BACKUP_TO).isEmpty()) {
+            lines.add(
+                    "The salvage has not read the places of backup.to. If they have keys or changes that the damaged store had lost,"
+                            + " the new store lacks those too, and `store resume` will not offer them: restore from a place instead.");
+        }
         lines.add("The old audit log is in " + salvaged.oldLog()
                 + ", and a new one has begun: move its verification key " + salvaged.newKey() + " to the auditor.");
         lines.add("Keep " + damaged.store()
