@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -79,12 +80,36 @@ class UnsavedKeysCommandTest extends KmipFixture {
                 String.valueOf(failure.getMessage()), folder.resolve("place").toString());
         assertArrayEquals(VALUE, fetch(credential, saved));
         assertContains(exits(0, "key suspend db1/old" + USER).err(), "not saved yet");
-        assertContains(
-                exits(0, "token unlock --new-pin env:PIN --so-pin env:SO_PIN").err(), "not saved yet");
         assertContains(exits(15, "doctor").out(), "has been failing since");
 
         comeBack();
         assertArrayEquals(VALUE, fetch(credential, register(credential, "new")));
+    }
+
+    @Test
+    void a_command_that_takes_a_right_away_warns_although_its_verb_does_not_say_so() throws IOException {
+        backUp(60);
+        exits(0, "key generate --label wrapper --type aes:256 --usage wrap" + USER);
+        exits(0, "key trust --label wrapper --yes" + SO);
+        exits(0, "user request gus --out @/gus.request");
+        exits(0, "user add gus --request @/gus.request" + SO);
+        exits(0, "user request gus --out @/gus.second");
+        leave();
+
+        for (String line : List.of(
+                "key trust --label wrapper --withdraw --yes",
+                "client add db1 --owner dba --allow kmip,fetch --keys db1/* --replace",
+                "user add gus --request @/gus.second --replace",
+                "token unlock --new-pin env:PIN")) {
+            assertContains(exits(0, line + SO).err(), "not saved yet");
+        }
+    }
+
+    @Test
+    void a_salvage_says_that_it_leaves_out_what_only_a_place_has() throws IOException {
+        assertFalse(exits(0, "store salvage sqlite:@/first.db").out().contains("backup.to"));
+        backUp(60);
+        assertContains(exits(0, "store salvage sqlite:@/second.db").out(), "has not read the places of backup.to");
     }
 
     @Test

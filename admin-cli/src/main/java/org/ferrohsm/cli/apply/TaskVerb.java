@@ -85,6 +85,12 @@ abstract class TaskVerb extends Verb {
         return List.of();
     }
 
+    /** A task works as {@code apply} does, and even one that adds something can make the policy stricter. */
+    @Override
+    protected boolean mayTakeRights() {
+        return true;
+    }
+
     @Override
     protected final ExitCode run() {
         ServiceFolder folder = new ServiceFolder(invocation.config());

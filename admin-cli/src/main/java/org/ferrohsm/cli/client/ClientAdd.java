@@ -89,6 +89,12 @@ public final class ClientAdd extends Verb {
         super(invocation);
     }
 
+    /** With {@code --replace}, the client can lose rights, keys and credentials. */
+    @Override
+    protected boolean mayTakeRights() {
+        return replace;
+    }
+
     @Override
     protected ExitCode run() {
         if (keys.isEmpty()

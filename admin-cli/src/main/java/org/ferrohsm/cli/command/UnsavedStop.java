@@ -6,8 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
 
 /** Finds out whether a place of {@code backup.to} has what a verb has stopped. Such verbs take effect without waiting for one. */
 final class UnsavedStop {
@@ -33,15 +31,16 @@ final class UnsavedStop {
             "trash",
             "withdraw");
 
-    /** The commands that can also take a right away, although their verb does not say so. The first three work as {@code apply} does. */
-    private static final Set<String> COMMANDS = Set.of("client renew", "person add", "project add", "token unlock");
-
     private boolean isExpected;
     private Optional<String> warning = Optional.empty();
 
-    void expect(@Nullable CommandSpec verb) {
-        isExpected = verb != null
-                && (VERBS.contains(verb.name()) || COMMANDS.stream().anyMatch(verb.qualifiedName()::endsWith));
+    /** Whether a verb of this name stops a key or takes a right away, whichever noun it follows. */
+    static boolean isStop(String verb) {
+        return VERBS.contains(verb);
+    }
+
+    void expect(boolean mayStop) {
+        isExpected = mayStop;
         warning = Optional.empty();
     }
 

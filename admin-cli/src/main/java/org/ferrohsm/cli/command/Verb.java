@@ -25,6 +25,14 @@ public abstract class Verb implements Callable<Integer> {
     /** Does it. */
     protected abstract ExitCode run();
 
+    /**
+     * Whether the verb can stop a key or take a right away. It then warns if no place of {@code backup.to} has its change. A verb
+     * whose name does not say so overrides this.
+     */
+    protected boolean mayTakeRights() {
+        return spec != null && UnsavedStop.isStop(spec.name());
+    }
+
     @Override
     public final Integer call() {
         invocation.approvals().allowRerun(() -> spec != null && Rerun.isPossible(spec));
@@ -35,7 +43,7 @@ public abstract class Verb implements Callable<Integer> {
             }
             invocation.writesResultTo(file);
         }
-        invocation.unsaved().expect(spec);
+        invocation.unsaved().expect(mayTakeRights());
         while (true) {
             try {
                 ExitCode exit = run();

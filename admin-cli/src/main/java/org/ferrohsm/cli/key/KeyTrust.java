@@ -45,6 +45,12 @@ public final class KeyTrust extends Verb {
         super(invocation);
     }
 
+    /** With {@code --withdraw}, the key can no longer wrap keys that need a trusted one. */
+    @Override
+    protected boolean mayTakeRights() {
+        return withdraw;
+    }
+
     @Override
     protected ExitCode run() {
         try (Hsm hsm = invocation.open()) {

@@ -38,6 +38,12 @@ public final class TokenUnlock extends Verb {
         super(invocation);
     }
 
+    /** The old PIN stops working. */
+    @Override
+    protected boolean mayTakeRights() {
+        return true;
+    }
+
     @Override
     protected ExitCode run() {
         try (Hsm hsm = invocation.open()) {

@@ -65,6 +65,12 @@ public final class UserAdd extends Verb {
         super(invocation);
     }
 
+    /** With {@code --replace}, the old PIN stops working. */
+    @Override
+    protected boolean mayTakeRights() {
+        return replace;
+    }
+
     @Override
     protected ExitCode run() {
         Holder holder = user.holder();
