@@ -94,14 +94,23 @@ class UnsavedKeysCommandTest extends KmipFixture {
         exits(0, "user request gus --out @/gus.request");
         exits(0, "user add gus --request @/gus.request" + SO);
         exits(0, "user request gus --out @/gus.second");
+        exits(0, "key generate --label unwrapper --type aes:256 --usage unwrap" + USER);
+        exits(0, "issuer create shop --url https://id.example --audience a,b" + SO);
         leave();
 
         for (String line : List.of(
                 "key trust --label wrapper --withdraw --yes",
                 "client add db1 --owner dba --allow kmip,fetch --keys db1/* --replace",
                 "user add gus --request @/gus.second --replace",
+                "key template --label unwrapper --unwrap-template CKA_DERIVE=false --yes",
+                "issuer update shop --audience a",
+                "approver enroll ann --group admins --public @/ann.key.pub",
+                "person add bob --group admins --public @/bob.key.pub",
                 "token unlock --new-pin env:PIN")) {
             assertContains(exits(0, line + SO).err(), "not saved yet");
+        }
+        for (String dryRun : List.of("person add cy --group admins --public @/cy.key.pub" + SO, APPLY)) {
+            assertFalse(exits(0, dryRun + " --dry-run").err().contains("in force"), dryRun);
         }
     }
 

@@ -102,6 +102,12 @@ public final class Apply extends Verb {
     /** A token of the file, with the first look at it. It has no session if it does not exist yet. */
     private record Target(DeclaredToken declared, Optional<Session> session, long slot, Outcome outcome) {}
 
+    /** A dry run and an export change nothing. */
+    @Override
+    protected boolean mayTakeRights() {
+        return !dryRun && !export;
+    }
+
     @Override
     protected ExitCode run() {
         if (export) {

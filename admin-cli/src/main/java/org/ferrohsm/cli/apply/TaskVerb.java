@@ -88,7 +88,7 @@ abstract class TaskVerb extends Verb {
     /** A task works as {@code apply} does, and even one that adds something can make the policy stricter. */
     @Override
     protected boolean mayTakeRights() {
-        return true;
+        return !dryRun;
     }
 
     @Override

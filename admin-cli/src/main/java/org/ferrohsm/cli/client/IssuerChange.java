@@ -135,6 +135,12 @@ abstract class IssuerChange extends Verb {
             super(invocation);
         }
 
+        /** The issuer loses each audience that is not named again. */
+        @Override
+        protected boolean mayTakeRights() {
+            return true;
+        }
+
         @Override
         String change(IssuerOperations issuers, long session) {
             issuers.setAudiences(session, name, audiences);

@@ -85,6 +85,12 @@ public final class ApproverEnroll extends Verb {
         super(invocation);
     }
 
+    /** An approver who is enrolled again can lose groups and rights. */
+    @Override
+    protected boolean mayTakeRights() {
+        return true;
+    }
+
     @Override
     protected ExitCode run() {
         if (groups.isEmpty() && allow.isEmpty()) {

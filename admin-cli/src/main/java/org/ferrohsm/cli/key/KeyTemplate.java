@@ -47,6 +47,12 @@ public final class KeyTemplate extends Verb {
         super(invocation);
     }
 
+    /** A template restricts what the key can unwrap or derive. */
+    @Override
+    protected boolean mayTakeRights() {
+        return true;
+    }
+
     @Override
     protected ExitCode run() {
         try (Hsm hsm = invocation.open()) {

@@ -59,7 +59,8 @@ public final class StoreSalvage extends Verb {
         if (!damaged.values().words(ConfigKey.BACKUP_TO).isEmpty()) {
             lines.add(
                     "The salvage has not read the places of backup.to. If they have keys or changes that the damaged store had lost,"
-                            + " the new store lacks those too, and `store resume` will not offer them: restore from a place instead.");
+                            + " the new store lacks those too. In that case, restore from a place before you use the new store."
+                            + " Later, `ferrohsm key recover --all --from PLACE` brings back the keys, but no other change.");
         }
         lines.add("The old audit log is in " + salvaged.oldLog()
                 + ", and a new one has begun: move its verification key " + salvaged.newKey() + " to the auditor.");

@@ -49,8 +49,9 @@ record RestoreFacts(String action, String source, List<LaterChanges> places, Lis
                 "review the salvage of a damaged store",
                 "The rows of a damaged store, taken as they were.",
                 List.of(),
-                List.of("Rows may have been lost or put back, and only the output of the salvage says which."
-                        + EFFECTS));
+                List.of(
+                        "The salvage has read no backups. Rows may have been lost or put back, and only the output of the salvage says which."
+                                + EFFECTS));
     }
 
     /**
