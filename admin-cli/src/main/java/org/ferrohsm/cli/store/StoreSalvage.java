@@ -59,8 +59,9 @@ public final class StoreSalvage extends Verb {
         if (!damaged.values().words(ConfigKey.BACKUP_TO).isEmpty()) {
             lines.add(
                     "The salvage has not read the places of backup.to. If they have keys or changes that the damaged store had lost,"
-                            + " the new store lacks those too. In that case, restore from a place before you use the new store."
-                            + " Later, `ferrohsm key recover --all --from PLACE` brings back the keys, but no other change.");
+                            + " the new store lacks those too. In that case, do not use the new store, and restore from a place instead."
+                            + " If it is in use already, `ferrohsm key recover --all --from PLACE` brings back a token's keys,"
+                            + " but no lost token and no other change.");
         }
         lines.add("The old audit log is in " + salvaged.oldLog()
                 + ", and a new one has begun: move its verification key " + salvaged.newKey() + " to the auditor.");

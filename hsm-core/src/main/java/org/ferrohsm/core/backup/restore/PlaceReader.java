@@ -264,7 +264,7 @@ public final class PlaceReader {
 
     private String severalLogs(List<ListedChain> chains) throws IOException {
         return "the place " + place.name()
-                + " has backups of several logs, from other stores or from before a restore: choose one with --log. They are "
+                + " has backups of several logs, from other stores or from before a restore or a salvage: choose one with --log. They are "
                 + logs(chains);
     }
 
