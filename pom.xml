@@ -811,9 +811,8 @@
                   <arg>-Werror</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <!-- ArrayRecordComponent: rows and parameters carry bytes; nobody compares them with equals. -->
-                  <!-- InlineFormatString: a long text reads better as a constant with a name. -->
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:ArrayRecordComponent:OFF -Xep:InlineFormatString:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</arg>
+                  <!-- The path is relative to the project's root, because javac would split an absolute one at blanks. -->
+                  <arg>-Xplugin:ErrorProne @.mvn/error-prone.txt</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>

@@ -181,8 +181,8 @@ endef
 $(eval $(call build,$(OUT)/release,$(HARDENING)))
 # The unit tests use the objects above, because --wrap cannot replace a function that was inlined.
 $(eval $(call build,$(OUT)/lto,$(HARDENING) $(LINK_TIME)))
-$(eval $(call build,$(OUT)/strict,$(HARDENING) -Werror))
-$(eval $(call build,$(OUT)/strict32,$(WINDOWS_ABI) -O0 -Werror))
+$(eval $(call build,$(OUT)/strict,$(HARDENING) -g0 -Werror))
+$(eval $(call build,$(OUT)/strict32,$(WINDOWS_ABI) -O0 -g0 -Werror))
 $(eval $(call build,$(OUT)/asan,$(SANITIZE)))
 $(eval $(call build,$(OUT)/tsan,$(THREADS)))
 $(eval $(call build,$(OUT)/clang,$(FUZZ_SANITIZE)))

@@ -43,6 +43,7 @@
             <configuration>
               <executable>${java.home}/bin/javac</executable>
               <arguments>
+                <argument>-J-XX:TieredStopAtLevel=1</argument>
                 <argument>-d</argument>
                 <argument>${project.build.directory}/generator</argument>
                 <argument>-sourcepath</argument>
