@@ -8,6 +8,8 @@ set -eu
 cd "$(dirname "$0")/.."
 
 export FERROHSM_FULL_BUILD=true
+# On a new machine, compiling Go's libraries takes far longer than the tests. Without inlining and debugging data, it takes a third less.
+export GOFLAGS="${GOFLAGS:-} '-gcflags=all=-l -dwarf=false'"
 
 part=$1
 shift
@@ -28,12 +30,13 @@ watch() {
     python3 -B scripts/watchdog.py "$@"
 }
 
+# The linters have a low priority, so that they get the processor mostly while the tests wait.
 check_sources() {
     failed=0
-    make -s lint || failed=1
     for folder in scripts scripts/lint; do
         python3 -B -m unittest discover -s "$folder" || failed=1
     done
+    nice -n 6 make -s lint || failed=1
     return "$failed"
 }
 
@@ -49,7 +52,6 @@ mkdir -p target
 echo "Building the C libraries"
 watch --step make -s -j "$(nproc)" -C pkcs11-native all
 
-# The linters run one after another, so they share the processor with the tests.
 if [ "$part" = rest ]; then
     check_sources >target/sources.log 2>&1 || { cat target/sources.log; exit 1; } &
     sources=$!
@@ -59,12 +61,12 @@ status=0
 echo "Building and testing with the JDK in $JAVA_HOME. All output is in target/test-$part.log."
 watch "target/test-$part.log" mvn -B -ntp -T 3 verify "$@" || status=$?
 if [ "$part" = rest ]; then
+    [ "$status" != 0 ] || watch --step make -s sdk-test-installed || status=1
     # The linters' time limit starts only now, because the tests have slowed them down.
     if ! watch --process "$sources" || ! wait "$sources"; then
         echo 'A linter or a test of the scripts failed: see target/sources.log.'
         status=1
     fi
-    [ "$status" != 0 ] || watch --step make -s sdk-test-installed || status=1
 fi
 scripts/test-summary.sh
 exit "$status"
