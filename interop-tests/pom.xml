@@ -154,6 +154,14 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- These tests mostly compute, so a third JVM would only compile the same code once more. -->
+          <forkCount>2</forkCount>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <executions>
           <!-- The provider's own tests once more, with a daemon between the provider and the tokens. -->
@@ -206,7 +214,7 @@
 
   <properties>
     <java17.skip>true</java17.skip>
-    <!-- These tests often wait for a daemon, a server or a terminal. -->
+    <!-- The integration tests often wait for a daemon, a server or a terminal. -->
     <test.forks>3</test.forks>
     <test.jvm.quick>${test.jvm.arithmetic}</test.jvm.quick>
     <!-- The integration tests of `make test`. They may use only the packages of the set quick-test in .ci/provision.sh. -->

@@ -24,6 +24,10 @@ public final class ChildJvm {
             ? "-XX:+UseTransparentHugePages -Xlog:pagesize=off"
             : "-XX:-UseLargePages";
 
+    /** Options that leave out two steps of a JVM's start: verifying what the tests' own JVM verifies, and moving the archived classes. */
+    public static final String QUICK_START =
+            "-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:ArchiveRelocationMode=0";
+
     private static final String NATIVE = "ferrohsm.native.dir";
     private static final String DIRECTIVES = "optimise-arithmetic.json";
     /** Java opens every jar to look for services. Jars from the repository stay out, unless the product or JUnit needs them. */
@@ -68,16 +72,13 @@ public final class ChildJvm {
         List<String> options = new ArrayList<>(List.of(
                 "-XX:TieredStopAtLevel=1",
                 "-XX:Tier3InvocationThreshold=1000",
-                // The tests' own JVM verifies the same classes.
-                "-XX:+UnlockDiagnosticVMOptions",
-                "-XX:-BytecodeVerificationRemote",
                 "-XX:+UseSerialGC",
                 "-XX:-UsePerfData",
                 "-Djava.locale.providers=HOST",
                 "--enable-native-access=ALL-UNNAMED",
                 "-cp",
                 CLASS_PATH));
-        options.addAll(List.of(LARGE_PAGES.split(" ")));
+        options.addAll(List.of((QUICK_START + " " + LARGE_PAGES).split(" ")));
         if (System.getProperty(NATIVE) != null) {
             options.add("-D" + NATIVE + "=" + System.getProperty(NATIVE));
         }
@@ -96,6 +97,15 @@ public final class ChildJvm {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(options());
+        command.addAll(List.of(words));
+        return command;
+    }
+
+    /** The same for a JVM that computes for many seconds, and therefore compiles as the tests' own does. */
+    public static List<String> longRunCommand(String... words) {
+        List<String> command = command();
+        command.removeIf(option -> option.startsWith("-XX:Tier"));
+        command.addAll(longRunOptions());
         command.addAll(List.of(words));
         return command;
     }
@@ -119,7 +129,7 @@ public final class ChildJvm {
                     Path.of(System.getProperty("project.folder"), ".mvn", DIRECTIVES),
                     folder.resolve(DIRECTIVES),
                     StandardCopyOption.REPLACE_EXISTING);
-            return "-XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput -XX:-C1ProfileCalls -XX:-C1ProfileBranches"
+            return QUICK_START + " -XX:-DisplayVMOutput -XX:-C1ProfileCalls -XX:-C1ProfileBranches"
                     + " -XX:-C1ProfileCheckcasts -XX:TypeProfileLevel=0 " + LARGE_PAGES + " -XX:CompilerDirectivesFile="
                     + directives;
         } catch (IOException e) {

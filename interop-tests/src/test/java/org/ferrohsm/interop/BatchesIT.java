@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.ferrohsm.core.governance.ApproverFiles;
 import org.ferrohsm.interop.fixture.CPrograms;
 import org.ferrohsm.interop.fixture.Daemon;
 import org.ferrohsm.interop.fixture.DaemonMode;
@@ -46,7 +47,6 @@ class BatchesIT {
               {"name": "approved", "keys": {"labels": ["approved"]}, "operations": ["sign"],
                "approvals": [{"group": "officers", "count": 1}]}]}
             END
-            "$FERROHSM" approver keygen ann.key --passphrase env:PIN
             "$FERROHSM" approver enroll ann --group officers --public ann.key.pub --so-pin env:SO_PIN
             "$FERROHSM" policy apply policy.json --so-pin env:SO_PIN || [ $? = 17 ]
             request=$("$FERROHSM" approval list | awk 'NR == 2 { print $1 }')
@@ -112,6 +112,7 @@ class BatchesIT {
         home.with("FERROHSM", Product.built().command().toString())
                 .with("PIN", Home.PIN)
                 .with("SO_PIN", Home.SO_PIN);
+        ApproverFiles.write(home.file("ann.key"), Home.PIN);
         home.run("sh", "-ec", APPROVE_A_POLICY).succeeded();
         return home;
     }

@@ -45,6 +45,7 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.ApproverFiles;
 import org.ferrohsm.embedded.LocalCryptoki;
 import org.ferrohsm.interop.fixture.Home;
 import org.ferrohsm.interop.fixture.Outcome;
@@ -99,8 +100,8 @@ class ReleaseKeyTest {
                 .succeeded();
         everyRight = run("client token all" + SO).succeeded().text().strip();
         run("key generate --type aes:256 --usage wrap --label carrier" + USER).succeeded();
-        run("approver keygen @/ann.key --passphrase env:PIN").succeeded();
-        run("approver keygen @/bob.key --passphrase env:PIN").succeeded();
+        ApproverFiles.write(folder.resolve("ann.key"), Home.PIN);
+        ApproverFiles.write(folder.resolve("bob.key"), Home.PIN);
         run("setup --signs files --name acme --url https://hsm.example --approvers ann,bob --public-keys @/ --out @/")
                 .succeeded();
         String request = run("apply @/ferrohsm.json" + SO).text().replaceFirst("(?s).*Request (\\S{36}).*", "$1");

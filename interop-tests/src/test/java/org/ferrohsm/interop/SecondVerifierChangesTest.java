@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.ferrohsm.cli.Main;
 import org.ferrohsm.cli.input.ConsoleTerminal;
+import org.ferrohsm.core.governance.ApproverFiles;
 import org.ferrohsm.interop.fixture.SecondVerifier;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The second verifier reads requests that carry a text, from docs/spec/approval.md and apply.md alone. */
 @Tag("slow")
 class SecondVerifierChangesTest {
+    private static final String PIN = "24681357";
     private static final String SO = " --so-pin env:PIN";
     private static final String POLICY = """
             {"ferrohsm-policy": 1, "version": %d, "default": "allow", "description": "Vydání %1$d",
@@ -48,7 +50,7 @@ class SecondVerifierChangesTest {
                 {"ferrohsm-apply": 1, "tokens": {"acme": {"clients": {"ops": {"owners": ["dev"], "allow": ["monitor"]}}}}}
                 """);
         run(0, "token init --label acme --pin env:PIN" + SO);
-        run(0, "approver keygen @/ann.key --passphrase env:PIN");
+        ApproverFiles.write(folder.resolve("ann.key"), PIN);
         run(0, "approver enroll ann --group admins --public @/ann.key.pub" + SO);
         approve("first", "policy apply @/1.json" + SO);
         approve("second", "policy apply @/2.json" + SO);
@@ -110,7 +112,7 @@ class SecondVerifierChangesTest {
                         "FERROHSM_STORE",
                         "sqlite:" + folder + "/store.db",
                         "PIN",
-                        "24681357"),
+                        PIN),
                 new PrintWriter(out),
                 new PrintWriter(err),
                 new ConsoleTerminal());

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.ferrohsm.core.governance.ApproverFiles;
 import org.ferrohsm.interop.fixture.Home;
 import org.ferrohsm.interop.fixture.Outcome;
 import org.ferrohsm.interop.fixture.Product;
@@ -47,7 +48,6 @@ class TerminalIT {
     @BeforeAll
     static void governed() {
         home = new Home(folder)
-                .withOptimisingCompiler()
                 .with("PIN", Home.PIN)
                 .with("SO_PIN", Home.SO_PIN)
                 .with("TERM", "xterm")
@@ -55,8 +55,7 @@ class TerminalIT {
                 .with("FERROHSM_PURPOSE", PURPOSE);
         home.newToken("prod");
         for (String person : List.of("ann", "ben")) {
-            home.ferrohsm("approver", "keygen", person + ".key", "--passphrase", "env:PIN")
-                    .succeeded();
+            ApproverFiles.write(home.file(person + ".key"), Home.PIN);
             home.ferrohsm(
                             "approver",
                             "enroll",

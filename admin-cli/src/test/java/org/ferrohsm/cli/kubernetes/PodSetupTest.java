@@ -26,6 +26,7 @@ import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Requests;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.ApproverFiles;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.Verdict;
@@ -173,7 +174,7 @@ class PodSetupTest {
     void under_a_policy_the_pod_is_ready_while_its_request_waits_and_applies_it_afterwards() throws IOException {
         Engines engines = new Engines();
         try (SecretBytes passphrase = SecretBytes.adopt("a long passphrase".getBytes(UTF_8))) {
-            ApproverKey.Files bea = ApproverKey.generate(engines, passphrase);
+            ApproverKey.Files bea = ApproverFiles.generate("a long passphrase");
             String policy = """
                     {"ferrohsm-policy": 1, "version": 1, "default": "allow",
                      "administration": {"approvals": [{"group": "admins", "count": 1}]}}""";

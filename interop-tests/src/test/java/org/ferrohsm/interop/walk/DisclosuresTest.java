@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.ferrohsm.core.governance.ApproverFiles;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -82,7 +83,7 @@ class DisclosuresTest {
                 file("keys"), first.run("audit checkpoint --keys").succeeded().result());
         Node second = start("n2");
         Files.writeString(file("policy"), POLICY);
-        first.run("approver keygen {} --passphrase env:PIN", file("ann")).succeeded();
+        ApproverFiles.write(file("ann"), Node.PIN);
         first.asOfficer("approver enroll ann --group board --public {}.pub", file("ann"))
                 .succeeded();
         approved(first, "policy apply " + file("policy") + " --so-pin env:SO_PIN");

@@ -14,6 +14,7 @@ import java.time.Clock;
 import java.util.regex.Pattern;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.TestTokens;
+import org.ferrohsm.core.governance.ApproverFiles;
 import org.ferrohsm.rest.boot.ServiceInThisJvm;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -109,7 +110,7 @@ class FetchedBackupTest {
     void one_approval_gives_one_backup() throws IOException {
         Path key = hsm.file("ann.key");
         hsm.environment().put("PASSPHRASE", "correct horse battery staple");
-        hsm.run("approver keygen {} --passphrase env:PASSPHRASE", key).succeeded();
+        ApproverFiles.write(key, "correct horse battery staple");
         hsm.asOfficer("approver enroll ann --person ann --group admins --public {}.pub", key)
                 .succeeded();
         Path policy = hsm.write("policy.json", """

@@ -14,6 +14,7 @@ import java.util.List;
 import org.ferrohsm.cli.Main;
 import org.ferrohsm.cli.input.ConsoleTerminal;
 import org.ferrohsm.core.boot.TestTokens;
+import org.ferrohsm.core.governance.ApproverFiles;
 import org.ferrohsm.core.governance.people.ApproverKey;
 import org.ferrohsm.crypto.engine.Engines;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +37,7 @@ class WaitOverRestartTest {
             node.start();
             node.asOfficer("token init --label acme --pin env:PIN").succeeded();
             Engines engines = new Engines();
-            ApproverKey.Files files = ApproverKey.generate(engines, TestTokens.pin("a long passphrase"));
+            ApproverKey.Files files = ApproverFiles.generate("a long passphrase");
             ApproverKey ann = ApproverKey.open(engines, files.secret(), TestTokens.pin("a long passphrase"));
             node.asOfficer(
                             "approver enroll ann --group all --account GitHub:Ann --public {}",

@@ -30,6 +30,7 @@ import org.ferrohsm.core.admin.KmipOperations.State;
 import org.ferrohsm.core.boot.TestTokens;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.ApproverFiles;
 import org.ferrohsm.core.governance.people.ApproverKey;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.interop.walk.Answer;
@@ -39,8 +40,7 @@ import org.junit.jupiter.api.function.Executable;
 /** A token with the KMIP client "db", an operator who has both PINs, and one approver. */
 final class KeyServer implements AutoCloseable {
     static final String EVERY_RIGHT = "kmip,create,fetch,edit,destroy,encrypt,decrypt";
-    private static final ApproverKey.Files ANN =
-            ApproverKey.generate(new Engines(), TestTokens.pin("a long passphrase"));
+    private static final ApproverKey.Files ANN = ApproverFiles.generate("a long passphrase");
     private static final ApproverKey ANN_OPEN =
             ApproverKey.open(new Engines(), ANN.secret(), TestTokens.pin("a long passphrase"));
 

@@ -38,7 +38,8 @@ class TenYearsTest {
             String days = System.getProperty("ferrohsm.years.days", "30");
             System.out.print(run(
                     canMount ? mounting : List.of(),
-                    ChildJvm.command(Decade.class.getName(), home.toString(), volume.toString(), "" + seed, days)));
+                    ChildJvm.longRunCommand(
+                            Decade.class.getName(), home.toString(), volume.toString(), "" + seed, days)));
         }
     }
 
