@@ -21,7 +21,8 @@ def provision(name: str) -> None:
 
 
 def python(program: str) -> Path:
-    venv = FOLDER / "venv"
+    # Its programs name its Python by this path, which must not lead through the link that a test has made.
+    venv = FOLDER.resolve() / "venv"
     if not is_current(venv, "requirements.txt"):
         install(sys.executable, "-m", "venv", "--clear", venv)
         install(venv / "bin/pip", "install", "--quiet", "--disable-pip-version-check", "-r", CONFIG / "requirements.txt")
