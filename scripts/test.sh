@@ -33,10 +33,10 @@ watch() {
 # The linters have a low priority, so that they get the processor mostly while the tests wait.
 check_sources() {
     failed=0
+    nice -n 6 make -s lint || failed=1
     for folder in scripts scripts/lint; do
         python3 -B -m unittest discover -s "$folder" || failed=1
     done
-    nice -n 6 make -s lint || failed=1
     return "$failed"
 }
 

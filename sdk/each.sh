@@ -48,7 +48,7 @@ trap 'rm -rf "$work"' EXIT
 # The lock keeps an SDK's linter and its tests apart, because both install its tools.
 run() {
     echo "sdk/$sdk: $*" >&2
-    flock --close "$sdk" make --silent --no-print-directory -C "$sdk" "$@" || echo "sdk/$sdk has failed" >>"$work/failed"
+    flock --close "$sdk/Makefile" make --silent --no-print-directory -C "$sdk" "$@" || echo "sdk/$sdk has failed" >>"$work/failed"
 }
 
 for sdk in ${SDKS:-$(dirname ./*/Makefile | cut -c 3-)}; do
