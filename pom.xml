@@ -59,6 +59,8 @@
     <project.build.outputTimestamp>2027-01-05T00:00:00Z</project.build.outputTimestamp>
     <ferrohsm.project.url/>
     <ferrohsm.source.url/>
+    <!-- The path is relative to the folder in which Maven runs, because javac would split an absolute one at blanks. -->
+    <errorprone.options>.mvn/error-prone.txt</errorprone.options>
     <test.jvm.args/>
     <!-- Most test classes end before the optimising compiler pays; it took half of their time. -->
     <test.jvm.quick>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m ${test.jvm.memory}</test.jvm.quick>
@@ -811,8 +813,7 @@
                   <arg>-Werror</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <!-- The path is relative to the project's root, because javac would split an absolute one at blanks. -->
-                  <arg>-Xplugin:ErrorProne @.mvn/error-prone.txt</arg>
+                  <arg>-Xplugin:ErrorProne @${errorprone.options}</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>

@@ -22,6 +22,7 @@
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
+    <errorprone.options>../../.mvn/error-prone.txt</errorprone.options>
   </properties>
 
   <build>
