@@ -21,7 +21,7 @@ def provision(name: str) -> None:
 
 
 def python(program: str) -> Path:
-    # Its programs name its Python by this path, which must not lead through the link that a test has made.
+    # pip writes this path into each program. The linters' own tests reach the folder through a temporary link, so it is resolved.
     venv = FOLDER.resolve() / "venv"
     if not is_current(venv, "requirements.txt"):
         install(sys.executable, "-m", "venv", "--clear", venv)

@@ -24,7 +24,10 @@ public final class ChildJvm {
             ? "-XX:+UseTransparentHugePages -Xlog:pagesize=off"
             : "-XX:-UseLargePages";
 
-    /** Options that leave out two steps of a JVM's start: verifying what the tests' own JVM verifies, and moving the archived classes. */
+    /**
+     * Options for a faster start. The JVM does not verify bytecode, which the tests' own JVM does for the same classes, and does not
+     * move the class-data archive to a random address.
+     */
     public static final String QUICK_START =
             "-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:ArchiveRelocationMode=0";
 
