@@ -170,11 +170,7 @@ include interop-tests/checks.mk
 
 ROWS := $(sort $(basename $(filter %.about,$(.VARIABLES))))
 LONG_CHECKS := $(filter-out bench-%,$(ROWS))
-ALIASES := $(foreach row,$(ROWS),$($(row).alias))
 quoted = '$(subst ','\'',$1)'
-
-$(foreach old,BEFORE BASELINE OTHER,$(if $(filter command,$(origin $(old))), \
-	$(error $(old) no longer exists: `make bench WHAT=builds FROM=DIST` compares two builds)))
 
 .PHONY: bench
 bench: $(or $(filter bench-$(WHAT),$(ROWS)),bench-core)  ## measures the library, the provider and the core, or runs the benchmark WHAT
@@ -191,9 +187,8 @@ checks:  ## lists the long checks, which `make NAME` runs, and the benchmarks
 nightly-matrix:
 	@echo '[$(foreach row,$(LONG_CHECKS),$(if $($(row).manual),,{"name": "$(row)", "runner": "$($(row).runner)"}))]' | sed 's/} *{/}, {/g'
 
-.PHONY: $(ROWS) $(ALIASES)
+.PHONY: $(ROWS)
 $(foreach row,$(ROWS),$(eval $(row): $(if $(filter undefined,$(origin $(row).needs)),dist,$($(row).needs))))
-$(foreach row,$(ROWS),$(if $($(row).alias),$(eval $($(row).alias): $(row))))
 $(ROWS):
 	@$(if $($@.packages),.ci/provision.sh $($@.packages))
 	@$($@.run)

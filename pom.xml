@@ -37,7 +37,6 @@
     <module>hsm-sandbox</module>
     <module>hsm-core</module>
     <module>hsm-local</module>
-    <module>hsm-local/relocation</module>
     <module>ferrohsm-embedded</module>
     <module>jca-provider</module>
     <module>ferrohsm-test</module>

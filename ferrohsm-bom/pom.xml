@@ -88,12 +88,6 @@
         <artifactId>hsm-local</artifactId>
         <version>${project.version}</version>
       </dependency>
-      <!-- Relocated to hsm-local. -->
-      <dependency>
-        <groupId>org.ferrohsm</groupId>
-        <artifactId>hsm-embedded</artifactId>
-        <version>${project.version}</version>
-      </dependency>
       <dependency>
         <groupId>org.ferrohsm</groupId>
         <artifactId>ferrohsm-embedded</artifactId>

@@ -9,7 +9,6 @@
 #   NAME.run       the command
 #   NAME.manual    why the nightly workflow has no job for it
 #   NAME.runner    the label of its CI machine, if GitHub's will not do
-#   NAME.alias     another name
 #
 # A row named bench-X is a benchmark: `make bench WHAT=X` runs it, and CI does not.
 
@@ -158,13 +157,6 @@ cluster.run = (cd interop-tests/cluster/linearizable && go build -buildvcs=false
 cluster-webhooks.about = checks that three nodes post each webhook's message once, and lose none when the sender is killed
 cluster-webhooks.packages = cluster
 cluster-webhooks.run = $(PYTHON) interop-tests/cluster/webhooks.py
-
-cluster-mixed.about = has a node of the earlier dist in FROM share a store, a place and an anchor with one of this build, or of the dist in TO
-cluster-mixed.needs = $(if $(TO),,dist)
-cluster-mixed.packages = cluster
-cluster-mixed.run = $(PYTHON) interop-tests/cluster/mixed.py "$(or $(FROM),$(error FROM must name the dist folder of the earlier release))" \
-	"$(or $(TO),dist)"
-cluster-mixed.manual = needs FROM, the dist folder of an earlier release
 
 network.about = as root: nginx, BIND, step-ca and Java sign over the network while nodes fail, and are upgraded FROM an earlier dist
 network.needs = client-image
@@ -396,7 +388,6 @@ bench-symmetric.run = benchmarks/run.sh default --only operations $(patsubst %,-
 bench-builds.about = the embedded library against that of the earlier dist in FROM
 bench-builds.packages = bench
 bench-builds.run = benchmarks/run.sh builds "$(or $(FROM),$(error FROM must name the dist folder of the earlier build))" dist
-bench-builds.alias = selftest-bench
 
 bench-command.about = the command against Vault's, which must be on the PATH, and against the earlier dist in FROM if given
 bench-command.run = python3 -B benchmarks/command.py dist $(FROM:%=--before %) $(TURNS:%=--turns %)
@@ -408,31 +399,25 @@ bench-server.run = python3 -B benchmarks/command.py dist --only-server $(TURNS:%
 bench-import.about = the import of KEYS (10,000) SoftHSM2 keys against one C_CreateObject for each
 bench-import.packages = test
 bench-import.run = benchmarks/import.py dist $(or $(KEYS),10000)
-bench-import.alias = import-bench
 
 bench-modules.about = policy modules, also failing ones, in TURNS (15) turns
 bench-modules.packages = test
 bench-modules.run = /usr/bin/python3 -B benchmarks/modules.py dist $(TURNS:%=--turns %)
-bench-modules.alias = modules-bench
 
 bench-compliance.about = compliance collect, for a log of RECORDS (1,000,000), in 160 MiB
 bench-compliance.run = benchmarks/run.sh evidence
-bench-compliance.alias = compliance-benchmark
 
 bench-attested.about = unsealing by a guardian and by a TPM, and signing under each seal, in ROUNDS (7) rounds
 bench-attested.packages = attested
 bench-attested.run = no_proxy=127.0.0.1,localhost $(PYTHON) interop-tests/attested/benchmark.py $(or $(ROUNDS),7)
-bench-attested.alias = attested-benchmark
 
 bench-cosigners.about = a shared key against others, with SIGNATURES (200) a round
 bench-cosigners.packages = cosigners
 bench-cosigners.run = $(PYTHON) interop-tests/cosigners/bench.py $(or $(SIGNATURES),200)
-bench-cosigners.alias = cosigners-benchmark
 
 bench-service.about = the processor time of an HTTP request, against SoftHSM2 and, if it is installed, Vault
 bench-service.packages = service
 bench-service.run = $(call service_check,bench)
-bench-service.alias = service-bench
 
 bench-kmip.about = Get and Locate against PyKMIP's server, and Locate among 1,000 and MANY (100,000) keys, in rounds of SECONDS (2)
 bench-kmip.packages = cluster venv
@@ -444,26 +429,21 @@ bench-commits.run = interop-tests/kmip/run.sh bench_commits.py $(SECONDS)
 
 bench-sdk.about = each SDK against a plain HTTP client, and its memory while it encrypts 1 GiB
 bench-sdk.run = sdk/benchmark.sh
-bench-sdk.alias = sdk-benchmark
 
 bench-cluster.about = PostgreSQL against SQLite, and four nodes against one
 bench-cluster.packages = cluster bench
 bench-cluster.run = $(PYTHON) benchmarks/cluster.py $(SECONDS:%=--seconds %) $(ROUNDS:%=--rounds %)
-bench-cluster.alias = cluster-bench
 
 bench-many-keys.about = tokens of 1,000 to MANY (1,000,000) keys on both stores; draws target/many-keys.svg
 bench-many-keys.packages = cluster plot
 bench-many-keys.run = $(MVN) -Dmaven.test.skip -pl benchmarks -am package \
 	&& $(PYTHON) benchmarks/many_keys.py $(MANY:%=--many %)
-bench-many-keys.alias = many-keys
 
 bench-network.about = as root: network clients, and their failures in KILLS (100) kills and RESTARTS (10) rolling restarts
 bench-network.packages = cluster network
 bench-network.run = $(PYTHON) benchmarks/network.py $(SECONDS:%=--seconds %) $(ROUNDS:%=--rounds %) $(KILLS:%=--kills %) \
 	$(RESTARTS:%=--restarts %)
-bench-network.alias = network-benchmark
 
 bench-chart.about = as root: signatures a second and memory with 1, 2 and 3 pods, for SECONDS (10) each
 bench-chart.needs = image
 bench-chart.run = interop-tests/chart/run.sh scale.py $(SECONDS)
-bench-chart.alias = chart-benchmark

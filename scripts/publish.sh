@@ -20,7 +20,7 @@ stage() {
         "-DaltDeploymentRepository=staging::$staging" "$@" deploy
 }
 rm -rf target/staging target/central
-stage -pl :ferrohsm,ferrohsm-bom,:hsm-embedded "$@"
+stage -pl :ferrohsm,ferrohsm-bom "$@"
 stage -Ppublish -pl hsm-values,pkcs11-wire,hsm-client,token-store,hsm-crypto,hsm-audit,hsm-sandbox,hsm-core,hsm-local,ferrohsm-embedded,jca-provider,ferrohsm-test,spring-starter,spring-starter-test "$@"
 python3 -B scripts/central.py target/staging target/central
 mvn -q -B -ntp -N "-Dwagon.source=$staging" "-Dwagon.target=$url" -Dwagon.targetId=ferrohsm "$@" \

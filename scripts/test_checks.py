@@ -11,7 +11,7 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[1]
-FIELDS = {"about", "needs", "packages", "run", "manual", "runner", "alias"}
+FIELDS = {"about", "needs", "packages", "run", "manual", "runner"}
 # Variables that some rows need, or that select their other branch.
 GIVEN = ["VECTORS=.", "CASES=.", "FROM=.", "SAMPLES=.", "ROUND=1", "STEPS=1"]
 
@@ -33,7 +33,7 @@ class TableTest(unittest.TestCase):
     def setUpClass(cls):
         cls.cells = set(re.findall(r"(?m)^([\w-]+)\.(\w+) *=", (ROOT / "interop-tests/checks.mk").read_text()))
         cls.rows = {row for row, _ in cls.cells}
-        without_input = cls.rows - {"wycheproof", "conformance", "bench-builds", "bench-server", "cluster-mixed"}
+        without_input = cls.rows - {"wycheproof", "conformance", "bench-builds", "bench-server"}
         cls.commands = make("-n", "-o", "dist", *cls.rows, *GIVEN) + make("-n", "-o", "dist", *without_input)
         cls.tests = list(ROOT.glob("*/src/test/java/**/*.java"))
 

@@ -140,7 +140,7 @@ class File:
         if self.version != "3":
             return []
         found = [forks.of(self.proven(*text.split(" ")).fields) for text in self.take_all("fork")]
-        require(found and all(fork and fork.is_own for fork in found), "a fork of this log is missing")
+        require(all(fork and fork.is_own for fork in found), "a fork of this log is missing")
         return [fork for fork in found if fork]
 
     def roots(self, tallies: list[Proven]) -> dict[int, bytes]:

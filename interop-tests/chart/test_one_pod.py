@@ -113,7 +113,7 @@ class OnePod(unittest.TestCase):
         self.assertIn("hsm-typo, for tls.secret, does not exist", self.hsm.refusal({"tls": {"secret": "hsm-typo"}}))
         self.assertIn("serve.rat", self.hsm.refusal({"config": {"serve.rat": 5}}))
         self.assertRegex(self.hsm.refusal({"keys": {"odd": {"type": "ec:P-255"}}}), "keys.odd.type: .*ec:P-255.* is not supported")
-        self.assertRegex(self.hsm.refusal({"policy": json.dumps({"ferrohsm-policy": 1, "verison": 1})}), r"version\W+is missing")
+        self.assertRegex(self.hsm.refusal({"policy": json.dumps({"ferrohsm-policy": 3, "verison": 1})}), r"version\W+is missing")
         self.assertEqual(before, self.hsm.get("pod", "hsm-0")["metadata"]["uid"])
         self.hsm.deploy()
 

@@ -77,7 +77,7 @@ class Node(Machine):
                 self.sh(f"ferrohsm approver enroll {person} --group {group} --public {person}.key.pub {SO}")
         self.version += 1
         (self.home / "policy.json").write_text(json.dumps({
-            "ferrohsm-policy": 1, "version": self.version, "default": "allow",
+            "ferrohsm-policy": 3, "version": self.version, "default": "allow",
             "administration": {"approvals": [{"group": "officers", "count": 1}]},
             "rules": [{"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign"], **rule}]}))
         self.approved(f"ferrohsm policy apply policy.json {SO}")

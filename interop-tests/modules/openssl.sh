@@ -17,7 +17,7 @@ export PATH="$dist/bin:$PATH" HOME="$folder" PIN=24681357 FERROHSM_STORE="sqlite
 make -s -C "$dist/share/doc/ferrohsm/examples/policy-modules" OUT="$folder"
 cat >policy.json <<END
 {
-  "ferrohsm-policy": 1, "version": 1, "default": "allow",
+  "ferrohsm-policy": 3, "version": 1, "default": "allow",
   "administration": {"approvals": [{"group": "admins", "count": 1}]},
   "rules": [{"name": "names", "keys": {"tags": ["ca"]}, "operations": ["sign"],
              "module": {"sha256": "$(sha256sum certificate.wasm | cut -c 1-64)", "sees-data": 16384}}]

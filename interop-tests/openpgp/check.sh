@@ -103,7 +103,7 @@ approve() {
 }
 
 cat >policy.json <<END
-{"ferrohsm-policy": 1, "version": 1, "default": "allow", "administration": {"approvals": [{"group": "board", "count": 1}]},
+{"ferrohsm-policy": 3, "version": 1, "default": "allow", "administration": {"approvals": [{"group": "board", "count": 1}]},
  "rules": [{"name": "all", "keys": {"labels": ["$key"]}, "operations": ["sign"], "approvals": [{"group": "board", "count": 1}]}]}
 END
 commands 'approver keygen ann.key --passphrase env:PHRASE' 'approver enroll ann --group board --public ann.key.pub --so-pin env:SO_PIN'

@@ -102,7 +102,7 @@ def remove(name, page):
 def start_a_token_from_a_file():
     """Its first people vote on their own admission, from the commands with which they join."""
     (machine.home / "acme-policy.json").write_text(json.dumps({
-        "ferrohsm-policy": 1, "version": 1, "default": "allow", "administration": {"approvals": [{"group": "admins", "count": 2}]}}))
+        "ferrohsm-policy": 3, "version": 1, "default": "allow", "administration": {"approvals": [{"group": "admins", "count": 2}]}}))
     (machine.home / "acme.json").write_text(json.dumps({"ferrohsm-apply": 1, "tokens": {"acme": {"policy": "acme-policy.json", "people": {
         "cleo": {"groups": ["admins"]}, "dan": {"groups": ["admins"]}, "eva": {"allow": ["audit"]}}}}}))
     officer = Terminal(machine.start, f"ferrohsm apply acme.json --wait {SO} --pin env:PIN")

@@ -196,7 +196,7 @@ class Machine(Home):
     def govern(self, **rule):
         """Puts keys with the tag "release" under a rule. The approver "officer" administers the policy."""
         (self.home / "policy.json").write_text(json.dumps({
-            "ferrohsm-policy": 1, "version": 1, "default": "allow",
+            "ferrohsm-policy": 3, "version": 1, "default": "allow",
             "administration": {"approvals": [{"group": "officers", "count": 1}]},
             "rules": [{"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign"], **rule}]}))
         self.sh("ferrohsm approver keygen officer.key --passphrase env:PASSPHRASE")

@@ -75,7 +75,3 @@ JNIEXPORT jint JNICALL Java_org_ferrohsm_crypto_primitive_Argon2id_compute(
     free(pin_bytes);
     return result;
 }
-
-/* The name that an application with the jars of the previews calls, if it uses this installation's lib/native. */
-JNIEXPORT __typeof__(Java_org_ferrohsm_crypto_primitive_Argon2id_compute) Java_org_ferrohsm_core_seal_Argon2id_compute
-    __attribute__((alias("Java_org_ferrohsm_crypto_primitive_Argon2id_compute")));

@@ -60,10 +60,3 @@ void introduction_for_token(char copy[INTRODUCTION_SIZE], const char *lines, siz
     int before = instance == NULL ? 0 : (int) (instance + strlen(INSTANCE) - lines);
     snprintf(copy, INTRODUCTION_SIZE, "%.*s%.0zu%s", before, lines, token, lines + before);
 }
-
-bool introduction_has_settings(const char *lines)
-{
-    const char *instance = strstr(lines, INSTANCE);
-    const char *next = instance == NULL ? NULL : strchr(instance + 1, '\n');
-    return next != NULL && next[1] != '\0' && strncmp(next + 1, PURPOSE, strlen(PURPOSE)) != 0;
-}

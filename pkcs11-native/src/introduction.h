@@ -14,8 +14,6 @@
 #define SETTINGS_SIZE 1280
 #define INTRODUCTION_SIZE 1664
 
-#define TOO_OLD_FOR_SETTINGS "this node is too old to take a program's settings, such as approval.wait, and uses its own: upgrade it"
-
 /* Adds FERROHSM_PURPOSE, or else `configured`, to the lines of settings, unless they have a purpose. */
 void introduction_add_purpose(char settings[SETTINGS_SIZE], const char *configured);
 
@@ -24,8 +22,5 @@ bool introduction_write(char lines[INTRODUCTION_SIZE], const char *settings);
 
 /* Copies them with an instance of that token's own. */
 void introduction_for_token(char copy[INTRODUCTION_SIZE], const char *lines, size_t token);
-
-/* Whether they have settings other than the purpose. */
-bool introduction_has_settings(const char *lines);
 
 #endif

@@ -207,7 +207,6 @@ static void read_entries(struct channel *channel, struct answer *answer)
 {
     struct call entry = {0};
     channel->resumed = (answer->flags & ANSWER_RESUMED) != 0;
-    channel->keeps = answer_next(answer, ENTRY_KEPT, &(size_t){0}, &entry);
     if (answer_next(answer, ENTRY_NODE, &(size_t){0}, &entry)) {
         size_t length = entry.end - entry.at;
         note_node(channel, get_bytes(&entry, length), length);
@@ -258,6 +257,9 @@ static enum attachment introduce(struct channel *channel, const struct destinati
     } else if (answer.rv != CKR_OK) {
         result = answer.rv == CKR_PIN_INCORRECT ? CREDENTIAL_REFUSED : answer.rv == CKR_ARGUMENTS_BAD ? SETTING_REFUSED : NODE_NOT_READY;
         channel_refused(channel, &answer);
+    } else if (!answer_next(&answer, ENTRY_KEPT, &(size_t){0}, &(struct call){0})) {
+        result = NODE_NOT_READY;
+        channel_fail(channel, "it has a preview of FerroHSM, and this client has release 2: upgrade the node");
     } else if (!read_welcome(channel, answer.last)) {
         result = NODE_NOT_READY;
     }

@@ -27,9 +27,8 @@ struct channel {
     /* The credential's fingerprint, and its end in seconds since 1970. */
     uint64_t credential;
     CK_ULONG credential_ends;
-    /* What the answer to C_Attach said: the node's name, if any; whether it keeps applications and takes settings; whether it had this one. */
+    /* What the answer to C_Attach said: the node's name, if any; whether it had this application. */
     char node[NODE_NAME_SIZE];
-    bool keeps;
     bool resumed;
     /* Whether it has failed or ended, and why. */
     bool broken;

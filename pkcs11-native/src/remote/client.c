@@ -197,7 +197,7 @@ void client_end(struct client *client, uint64_t limit)
     pthread_mutex_lock(&client->lock);
     CK_ULONG ended = client->current;
     /* A node keeps session keys for a client that may come back, so it is worth a new connection to say that this one will not. */
-    bool must_tell = client->home.keeps && state_has_objects(&client->state);
+    bool must_tell = state_has_objects(&client->state);
     forget_application(client);
     pthread_cond_broadcast(&client->changed);
     pthread_mutex_unlock(&client->lock);

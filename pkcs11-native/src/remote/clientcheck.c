@@ -56,9 +56,6 @@ static bool check(struct nodes *nodes, const struct place *place, const char *se
     } else {
         printf("%s: %s: %s\n", node.label, VERDICTS[result], channel.reason);
     }
-    if (ready && !channel.keeps && introduction_has_settings(node.introduction)) {
-        printf("%s: " TOO_OLD_FOR_SETTINGS "\n", node.label);
-    }
     channel_close(&channel);
     destination_clear(&node);
     return ready;

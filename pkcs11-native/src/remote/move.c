@@ -57,14 +57,12 @@ static enum attachment restore(struct channel *channel, struct search *search)
 }
 
 /* Finds a node and gives it the state. */
-static CK_RV find_node(struct trip *trip, enum trouble trouble, enum reach reach)
+static CK_RV find_node(struct trip *trip, enum reach reach)
 {
     struct client *client = trip->client;
     struct search search = {.pool = &client->pool, .reach = reach, .deadline = trip_deadline(trip), .limit = trip->limit, .home = client->home,
         .would_lose = state_would_lose(&client->state), .may_stay = client->current != 0, .count = state_next_count(&client->state), .restore = restore,
         .argument = trip};
-    /* A node that cannot resume would end the application if it had recovered meanwhile. */
-    search.avoids_home = trouble == UNAVAILABLE && search.may_stay && search.would_lose && !search.home.keeps;
     strcpy(search.introduction, client->introduction);
     pthread_mutex_unlock(&client->lock);
     CK_RV rv = search_run(&search);
@@ -112,7 +110,7 @@ CK_RV move(struct trip *trip, enum trouble trouble)
     CK_RV rv = CKR_OK;
     if (!stays(trip, trouble)) {
         client->current = must_leave ? 0 : client->current;
-        rv = find_node(trip, trouble, trouble == ON_STANDBY ? ONLY_PREFERRED : must_leave && !trip->one_round ? UNTIL_DEADLINE : ONE_ROUND);
+        rv = find_node(trip, trouble == ON_STANDBY ? ONLY_PREFERRED : must_leave && !trip->one_round ? UNTIL_DEADLINE : ONE_ROUND);
     }
     if (!trip_has_ended(trip)) {
         client->looked_in_vain = rv != CKR_OK ? bell_time() : 0;

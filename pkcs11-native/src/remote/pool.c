@@ -133,7 +133,7 @@ static struct link *acquire(struct pool *pool, CK_ULONG move, uint64_t limit)
             return link;
         }
         if (attached == 0) {
-            return pool->keeps ? join(pool, false, TRIES_FOR_OWN_NODE, limit) : NULL;
+            return join(pool, false, TRIES_FOR_OWN_NODE, limit);
         }
         uint64_t now = bell_time();
         if (now >= limit) {
@@ -190,7 +190,6 @@ void pool_switch(struct pool *pool, struct channel *channel, struct destination 
         pool->current.ca = NULL;
         pool->current.accepted = channel->credential;
         strcpy(pool->current.node, channel->node);
-        pool->keeps = channel->keeps;
         pool->sharing_until = 0;
     }
     link->move = destination->move;
@@ -202,7 +201,7 @@ bool pool_renew(struct pool *pool, uint64_t limit)
 {
     uint64_t credential = nodes_credential(pool->nodes);
     pthread_mutex_lock(&pool->lock);
-    bool due = pool->current.move != 0 && pool->keeps && pool->current.accepted != credential;
+    bool due = pool->current.move != 0 && pool->current.accepted != credential;
     struct link *link = due ? join(pool, true, TRIES_FOR_OWN_NODE, limit) : NULL;
     if (link != NULL) {
         link->in_use = false;

@@ -17,8 +17,6 @@ struct pool {
     struct link *links;
     /* Its move is 0 if there is no node in use. It has no CA, since each connection takes the file's. */
     struct destination current;
-    /* Whether that node keeps an application that has no connection. */
-    bool keeps;
     uint64_t sharing_until;
 };
 

@@ -62,7 +62,7 @@ static void try_address(struct search *search, struct channel *channel, struct d
 static void settle_at(struct search *search, const struct place *place, struct channel *channel, struct destination *destination)
 {
     search->resumed = channel->resumed;
-    search->home = (struct home){.key = place->key, .move = destination->move, .standby = place->node.standby, .keeps = channel->keeps};
+    search->home = (struct home){.key = place->key, .move = destination->move, .standby = place->node.standby};
     strcpy(search->home.node, channel->node);
     destination->resumes = 0;
     family_note_success(place->key);
@@ -75,9 +75,6 @@ static void report_arrival(const struct channel *channel, const struct destinati
 {
     debug("%s the node %s%s%s%s%s", channel->resumed ? "resumed at" : "using", channel->node, channel->node[0] == '\0' ? "" : " at ", destination->label,
         round->problems[0] == '\0' ? "" : ", after skipping ", round->problems);
-    if (!channel->keeps && introduction_has_settings(destination->introduction)) {
-        debug(TOO_OLD_FOR_SETTINGS);
-    }
 }
 
 static void visit_place(struct search *search, const struct place *place, struct round *round)
@@ -92,7 +89,7 @@ static void visit_place(struct search *search, const struct place *place, struct
     nodes_describe(search->pool->nodes, place, &destination);
     strcpy(destination.introduction, search->introduction);
     family_note_attempt(place->key);
-    if (search->would_lose && search->home.keeps && place->key == search->home.key) {
+    if (search->would_lose && search->home.move != 0 && place->key == search->home.key) {
         destination.resumes = search->home.move;
         strcpy(destination.node, search->home.node);
         try_address(search, channel, &destination, true, &visit);
@@ -117,15 +114,12 @@ static void visit_place(struct search *search, const struct place *place, struct
 
 static bool is_wanted(const struct search *search, const struct place *place)
 {
-    if (search->reach == ONLY_PREFERRED) {
-        return !place->node.standby && place->health == HEALTHY;
-    }
-    return place->key != search->home.key || !search->avoids_home;
+    return search->reach != ONLY_PREFERRED || (!place->node.standby && place->health == HEALTHY);
 }
 
 static bool comes_first(const struct search *search, const struct place *place)
 {
-    return search->would_lose && search->home.keeps && place->key == search->home.key && place->health != SILENT;
+    return search->would_lose && place->key == search->home.key && place->health != SILENT;
 }
 
 static bool goes_on(const struct search *search, const struct round *round)

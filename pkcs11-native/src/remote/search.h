@@ -11,8 +11,6 @@ struct home {
     CK_ULONG move;
     char node[NODE_NAME_SIZE];
     bool standby;
-    /* Whether it can resume the application. */
-    bool keeps;
 };
 
 enum reach {
@@ -33,8 +31,6 @@ struct search {
     /* Whether that node has something that no other can be given, and whether it may be left only for one that is better. */
     bool would_lose;
     bool may_stay;
-    /* Whether to leave its address out. */
-    bool avoids_home;
     /* For C_Attach. */
     char introduction[INTRODUCTION_SIZE];
     uint64_t count;

@@ -119,9 +119,7 @@ static void note_answer(struct trip *trip)
     unsigned long before = client->state.version;
     state_note(&client->state, trip->exchange, &trip->answer, trip->move);
     bool missed_by_move = trip->move != client->current && client->state.version != before;
-    /* A node that cannot resume has also logged the application out, and only a move tells it the state again. */
-    bool logged_out = is_refusal(&trip->answer) && client->state.logged_in && !client->home.keeps && !state_would_lose(&client->state);
-    client->current = missed_by_move || logged_out ? 0 : client->current;
+    client->current = missed_by_move ? 0 : client->current;
 }
 
 /* Sends the call to the node in use, and notes its answer. Called with the lock, which it releases meanwhile. */
@@ -129,7 +127,7 @@ static enum trouble attempt(struct trip *trip)
 {
     struct client *client = trip->client;
     uint64_t address = client->home.key;
-    bool would_lose = client->home.keeps && state_would_lose(&client->state);
+    bool would_lose = state_would_lose(&client->state);
     trip->move = client->current;
     trip->flags = (trip->flags & REQUEST_REPEAT) | (client->state.unkept_operations > 0 ? REQUEST_STAY : 0);
     client->calls_under_way++;

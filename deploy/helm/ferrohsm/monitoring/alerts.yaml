@@ -116,7 +116,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: A key under version 1 of the policy, or in a scratch store, is not protected. Run `ferrohsm doctor --keys`.
+          summary: A key in a scratch store is not protected. Run `ferrohsm doctor --keys`.
       - alert: FerroHsmSelfCheckFailed
         expr: ferrohsm_self_check_ok == 0
         for: 1m

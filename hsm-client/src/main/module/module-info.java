@@ -1,13 +1,12 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-/** PKCS#11 calls and administration, for a token in the process, in a daemon or on another machine. */
-module org.ferrohsm.client {
+/**
+ * PKCS#11 calls and administration, for a token in the process, in a daemon or on another machine.
+ * It is open, so that the rest of FerroHSM can use its internal packages at run time, also from the class path.
+ */
+open module org.ferrohsm.client {
     requires transitive org.ferrohsm.wire;
     requires jdk.net;
-
-    exports org.ferrohsm.client;
-    exports org.ferrohsm.client.daemon;
-    exports org.ferrohsm.client.remote;
 
     uses org.ferrohsm.client.EmbeddedTokens;
 }

@@ -12,7 +12,7 @@ trap 'rm -rf "$classes"' EXIT
 
 sed -n '/^## The API/,/^## Configuration/p' "$manual" | grep -oE 'org\.ferrohsm[a-z.]*' | tr . / | while read -r package; do
     mkdir -p "$classes/$package"
-    for module in jca-provider ferrohsm-test hsm-client hsm-values pkcs11-wire sdk/java/client sdk/java/tink; do
+    for module in jca-provider ferrohsm-test hsm-values sdk/java/client sdk/java/tink; do
         if [ -d "$1/$module/target/classes/$package" ]; then
             find "$1/$module/target/classes/$package" -maxdepth 1 -name '*.class' -exec cp {} "$classes/$package" \;
         fi

@@ -25,8 +25,8 @@ abstract class ApplyFixture extends CliTest {
     static final String APPLY = "apply @/ferrohsm.json" + SO + USER;
 
     static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": 1, "default": "allow",
-             "administration": {"approvals": [{"group": "admins", "count": 2}], "operations": ["rotate", "attributes"]},
+            {"ferrohsm-policy": 3, "version": 1, "default": "allow",
+             "administration": {"approvals": [{"group": "admins", "count": 2}]},
              "rules": [{"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign"],
                         "approvals": [{"group": "release", "count": 2}]}]}
             """;
@@ -105,7 +105,7 @@ abstract class ApplyFixture extends CliTest {
     /** The operations in the log, without the logins of the commands. */
     final List<String> changes() {
         return operator.recorded("operation").stream()
-                .filter(name -> !name.matches("LOG(IN|OUT|_START)|CHECKPOINT.*"))
+                .filter(name -> !name.matches("LOG(IN|OUT|_START)|CHECKPOINT.*|ENTRY_STATE"))
                 .toList();
     }
 }

@@ -69,8 +69,8 @@ class ApplyKmipTest extends KmipFixture {
 
     @Test
     void an_approved_change_takes_no_certificate_that_another_client_has_got_since() throws IOException {
-        edit("policy.json", "\"ferrohsm-policy\": 1", "\"ferrohsm-policy\": 2");
-        edit("policy.json", ", \"operations\": [\"rotate\", \"attributes\"]", "");
+        edit("policy.json", "\"ferrohsm-policy\": 3", "\"ferrohsm-policy\": 2");
+
         setUp();
         edit("ferrohsm.json", "\"clients\": {", """
                 "clients": {"lab": {"owners": ["dba"], "allow": ["kmip"], "keys": ["lab/*"], "kmip": ["new.crt"]},

@@ -196,9 +196,7 @@ class ApplyTest extends ApplyFixture {
         String id = exits(0, "approval list --json").json().get(0).get("id").asText();
         assertTrue(exits(0, "approval show " + id).out().contains("~ rule release: approvals 2 → 1"));
         exits(0, "approval export " + id + " --out @/new");
-        exits(0, "approval export " + id + " --format 1 --out @/old");
         assertTrue(Files.readString(folder.resolve("new")).startsWith("ferrohsm-approval-request 2 "));
-        assertTrue(Files.readString(folder.resolve("old")).startsWith("ferrohsm-approval-request 1 "));
     }
 
     @Test

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class CeremonyRunbookTest extends CliTest {
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": 1, "default": "allow",
-             "administration": {"approvals": [{"group": "board", "count": 1}], "operations": ["rotate", "attributes"]},
+            {"ferrohsm-policy": 3, "version": 1, "default": "allow",
+             "administration": {"approvals": [{"group": "board", "count": 1}]},
              "rules": [{"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign"],
                         "approvals": [{"group": "board", "count": 1}]}]}
             """;

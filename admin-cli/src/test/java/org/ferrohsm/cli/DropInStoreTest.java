@@ -175,7 +175,7 @@ class DropInStoreTest extends LineTest {
         byte[] module = Wasm.deciding("i32.const 1");
         Files.write(folder.resolve("it.wasm"), module);
         Files.writeString(folder.resolve("policy"), """
-                {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+                {"ferrohsm-policy": 3, "version": 1, "default": "allow",
                  "administration": {"approvals": [{"group": "board", "count": 1}]},
                  "rules": [{"name": "it", "keys": {"tags": ["it"]}, "operations": ["sign"], "module": {"sha256": "%s"}}]}
                 """.formatted(Wasm.sha256(module)));

@@ -145,14 +145,13 @@ class KeyVersionsTest extends LineTest {
     }
 
     @Test
-    void format_2_is_written_only_on_request() throws IOException {
+    void only_format_2_is_written() throws IOException {
         operator.makesKey("aes:256", "orders");
         user("key encrypt orders --in %data --out %usual.enc");
         user("key encrypt orders --in %data --out %second.enc --format 2");
-        assertEquals("ferrohsm-file 1 aes-gcm\n", firstLine("usual.enc"));
+        assertEquals("ferrohsm-file 2 aes-gcm 1\n", firstLine("usual.enc"));
         assertEquals("ferrohsm-file 2 aes-gcm 1\n", firstLine("second.enc"));
-        user(ExitCode.USAGE, "key encrypt orders --in %data --out %no.enc --format 3");
-        user(ExitCode.USAGE, "key encrypt orders --in %data --out %no.enc --format 1 --associated-data row-7");
+        user(ExitCode.USAGE, "key encrypt orders --in %data --out %no.enc --format 1");
     }
 
     private String firstLine(String file) throws IOException {
@@ -318,13 +317,13 @@ class KeyVersionsTest extends LineTest {
 
     @Test
     void the_doctor_warns_of_a_quorum_that_one_client_could_rotate_away() throws IOException {
-        enact("""
+        enact("\"rotate\", \"attributes\"", """
                 "rules": [{"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign"],
                            "approvals": [{"group": "board", "count": 1}]}]""");
-        String findings = run(ExitCode.OK, "doctor").out();
-        assertContains(findings, "WARNING slot:0 protection");
-        assertContains(findings, "add \"rotate\"");
-        assertContains(findings, "add \"attributes\"");
+        String findings = run(ExitCode.PROBLEMS, "doctor").out();
+        assertContains(findings, "ERROR slot:0 protection");
+        assertContains(findings, "remove \"rotate\"");
+        assertContains(findings, "remove \"attributes\"");
     }
 
     @Test

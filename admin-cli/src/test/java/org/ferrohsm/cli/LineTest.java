@@ -106,10 +106,15 @@ abstract class LineTest extends CliTest {
 
     /** Puts a policy in force whose administration is one approver. {@code fields} go into its JSON. */
     final void enact(String fields) throws IOException {
+        enact("", fields);
+    }
+
+    /** The same, where {@code free} lists the administrative operations that need no approval. */
+    final void enact(String free, String fields) throws IOException {
         Files.writeString(folder.resolve("policy"), """
-                {"ferrohsm-policy": 1, "version": 1, "default": "allow",
-                 "administration": {"approvals": [{"group": "board", "count": 1}]}, %s}
-                """.formatted(fields));
+                {"ferrohsm-policy": 3, "version": 1, "default": "allow",
+                 "administration": {"except": [%s], "approvals": [{"group": "board", "count": 1}]}, %s}
+                """.formatted(free, fields));
         ApproverFiles.write(folder.resolve("olga"), Operator.NEXT);
         run(ExitCode.OK, "approver enroll olga --group board --public %olga.pub --so-pin env:SO_PIN");
         approve(run(ExitCode.APPROVAL_NEEDED, "policy apply %policy --so-pin env:SO_PIN"));

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class MistypedNamesTest extends CliTest {
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+            {"ferrohsm-policy": 3, "version": 1, "default": "allow",
              "administration": {"approvals": [{"group": "admins", "count": 2}]},
              "rules": [{"name": "r", "keys": {"labels": ["relase", "web*"]}, "operations": ["sign"], "accounts": ["client:cj"]}]}
             """;

@@ -24,8 +24,8 @@ class PolicyModulesTest extends LineTest {
     private void write(byte[] module, int version) throws IOException {
         Files.write(folder.resolve("it.wasm"), module);
         Files.writeString(folder.resolve("policy"), """
-                {"ferrohsm-policy": 1, "version": %d, "default": "allow",
-                 "administration": {"approvals": [{"group": "board", "count": 1}]},
+                {"ferrohsm-policy": 3, "version": %d, "default": "allow",
+                 "administration": {"except": ["certificate"], "approvals": [{"group": "board", "count": 1}]},
                  "rules": [{"name": "it", "keys": {"tags": ["it"]}, "operations": ["sign", "encrypt"],
                             "module": {"sha256": "%s", "sees-data": 4096, "approvals": [{"group": "board", "count": 1}]}}]}
                 """.formatted(version, Wasm.sha256(module)));

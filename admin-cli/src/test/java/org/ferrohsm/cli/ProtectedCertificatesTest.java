@@ -48,7 +48,7 @@ class ProtectedCertificatesTest extends LineTest {
         ApproverFiles.write(folder.resolve("sam"), Operator.NEXT);
         voted("approver enroll sam --group signers --public %sam.pub --so-pin env:SO_PIN");
         Files.writeString(folder.resolve("policy"), """
-                {"ferrohsm-policy": 2, "version": 2, "default": "allow",
+                {"ferrohsm-policy": 3, "version": 2, "default": "allow",
                  "administration": {"approvals": [{"group": "board", "count": 1}]}, %s}
                 """.formatted(rules));
         voted("policy apply %policy --so-pin env:SO_PIN");
@@ -175,7 +175,7 @@ class ProtectedCertificatesTest extends LineTest {
     @Test
     void a_swapped_certificate_gives_no_list_until_the_administration_has_seen_both_names() throws IOException {
         authority();
-        enact(rule("root", "\"sign\"", "board"));
+        enact("\"certificate\"", rule("root", "\"sign\"", "board"));
         user("cert revoke root --certificate %web.pem");
         user("cert import %forged.pem");
 

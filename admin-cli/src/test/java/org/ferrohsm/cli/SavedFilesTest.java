@@ -146,7 +146,7 @@ class SavedFilesTest extends SharedStoreTest {
                 {"keys": [{"kty": "OKP", "crv": "Ed25519", "x": "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo"}, {"kty": "AKP"}]}
                 """);
         write("policy", """
-                {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+                {"ferrohsm-policy": 3, "version": 1, "default": "allow",
                  "administration": {"approvals": [{"group": "board", "count": 2}]}}
                 """);
         write("apply.json", """

@@ -23,13 +23,13 @@ abstract class SealCommands extends CliTest {
         return outcome.out() + outcome.err();
     }
 
-    /** Puts a policy in force whose only administrator is Olga; {@code operations} also need her approval. */
-    final void govern(String operations) throws IOException {
+    /** Puts a policy in force whose only administrator is Olga; {@code operation} is "backup" if backups need her approval too. */
+    final void govern(String operation) throws IOException {
         Files.writeString(folder.resolve("policy"), """
-                {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+                {"ferrohsm-policy": 3, "version": 1, "default": "allow",
                  "administration": {"approvals": [{"group": "board", "count": 1}]%s}}
                 """.formatted(
-                        operations.isEmpty() ? "" : ", \"operations\": [\"" + operations + "\"]"));
+                        operation.equals("backup") ? ", \"backups\": \"approve\"" : ""));
         ApproverFiles.write(folder.resolve("olga"), Operator.NEXT);
         run(0, "approver enroll olga --group board --public @olga.pub --so-pin env:SO_PIN");
         approve(run(17, "policy apply @policy --so-pin env:SO_PIN"), " --file @policy");

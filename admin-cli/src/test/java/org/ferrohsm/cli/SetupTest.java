@@ -94,7 +94,7 @@ class SetupTest extends CliTest {
 
             assertTrue(outcome.err().contains("runs on west 7, so the policy lacks"), outcome.err());
         }
-        assertTrue(Files.readString(file("policy.json")).contains("\"ferrohsm-policy\": 2"));
+        assertTrue(Files.readString(file("policy.json")).contains("\"ferrohsm-policy\": 3"));
         assertApplyAccepts();
     }
 

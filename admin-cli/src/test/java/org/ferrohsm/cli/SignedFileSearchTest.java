@@ -54,7 +54,7 @@ class SignedFileSearchTest extends LineTest {
 
     @Test
     void a_renamed_file_finds_its_signatures_in_the_store_and_in_an_export() throws Exception {
-        govern("");
+        govern(", \"formats\": [\"bare\", \"openpgp\"]");
         approved("key sign release --files %a.tar %=b.tar --hash sha512");
         approved("key sign release --in %download --out %b.sig");
         approved("key export release --format openpgp --user-id Releases --out %release.asc");

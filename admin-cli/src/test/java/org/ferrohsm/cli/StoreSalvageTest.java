@@ -44,7 +44,7 @@ class StoreSalvageTest extends LineTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void under_version_2_the_other_keys_outlive_a_damaged_object_and_keep_their_rules(boolean afterRotation)
+    void the_other_keys_outlive_a_damaged_object_and_keep_their_rules(boolean afterRotation)
             throws IOException, SQLException {
         if (afterRotation) {
             run(ExitCode.OK, "seal rotate-root --yes");
@@ -63,8 +63,7 @@ class StoreSalvageTest extends LineTest {
     }
 
     @Test
-    void under_version_2_backups_work_again_after_an_entry_that_the_log_does_not_know()
-            throws IOException, SQLException {
+    void backups_work_again_after_an_entry_that_the_log_does_not_know() throws IOException, SQLException {
         govern();
         sql("INSERT INTO entry SELECT scope, 'kept/stray', x'00' FROM entry WHERE name = 'pins'");
         assertContains(run(ExitCode.DAMAGED, "backup create %refused").err(), "damaged-store.md");

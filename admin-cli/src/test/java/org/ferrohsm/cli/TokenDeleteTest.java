@@ -89,15 +89,15 @@ class TokenDeleteTest extends LineTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1|", "1|, \"operations\": [\"initialise\"]", "2|", "2|, \"except\": [\"initialise\"]"})
+    @ValueSource(strings = {"", ", \"except\": [\"initialise\"]"})
     void a_token_with_a_policy_is_deleted_only_with_its_quorum_even_if_erasing_is_free(String terms)
             throws IOException {
         enact(RULES);
         Files.writeString(folder.resolve("policy"), """
-                {"ferrohsm-policy": %s, "version": 2, "default": "allow",
+                {"ferrohsm-policy": 3, "version": 2, "default": "allow",
                  "administration": {"approvals": [{"group": "board", "count": 1}]%s},
                  %s}
-                """.formatted(terms.substring(0, 1), terms.substring(2), RULES));
+                """.formatted(terms, RULES));
         approve(run(ExitCode.APPROVAL_NEEDED, "policy apply %policy --so-pin env:SO_PIN"));
         run(ExitCode.OK, "policy apply %policy --so-pin env:SO_PIN");
         operator.makesKey("aes:256", "data");

@@ -21,13 +21,14 @@ import java.util.function.Function;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.admin.CallOptions;
+import org.ferrohsm.core.admin.Administration;
+import org.ferrohsm.core.admin.CallTerms;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.Derivation;
+import org.ferrohsm.core.admin.KeyAction;
 import org.ferrohsm.core.admin.KeyDetails;
 import org.ferrohsm.core.admin.KeyOrder;
-import org.ferrohsm.core.admin.ServiceOperations;
-import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
+import org.ferrohsm.core.admin.KeyRequest;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Test;
 /** What the commands do with the keys and settings of Vault's clients. */
 @Tag("slow")
 class TransitKeysTest extends LineTest {
+    private static final CallTerms TERMS = CallTerms.of("", false);
     private static final byte[] MESSAGE = {'h', 'i'};
 
     private String credential;
@@ -46,11 +48,12 @@ class TransitKeysTest extends LineTest {
         run(ExitCode.OK, "client add app --owner olga --allow create,rotate,encrypt,sign --keys * --so-pin env:SO_PIN");
         credential =
                 run(ExitCode.OK, "client token app --so-pin env:SO_PIN").out().strip();
-        asClient(service -> {
-            service.createKeyWith(credential, order("search", "aes:256", Derivation.CONVERGENT, 7200));
-            service.createKeyWith(credential, order("signers", "ed25519", Derivation.CONTEXT, 0));
-            service.addVersion(credential, "search");
-            return service.perform(credential, KeyCall.configure("search", -1, 2, -1), false, "");
+        asClient(admin -> {
+            admin.service().createKeyWith(credential, order("search", "aes:256", Derivation.CONVERGENT, 7200));
+            admin.service().createKeyWith(credential, order("signers", "ed25519", Derivation.CONTEXT, 0));
+            admin.clientKeys().perform(credential, KeyRequest.of("search", new KeyAction.Rotate(false)), TERMS);
+            KeyAction settings = new KeyAction.Configure(Optional.empty(), Optional.of(2L), Optional.empty());
+            return admin.clientKeys().perform(credential, KeyRequest.of("search", settings), TERMS);
         });
     }
 
@@ -58,22 +61,21 @@ class TransitKeysTest extends LineTest {
         return new KeyOrder(label, type, derivation, period, Optional.empty(), Optional.empty(), false);
     }
 
-    private <T> T asClient(Function<ServiceOperations, T> work) {
+    private <T> T asClient(Function<Administration, T> work) {
         PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
         try (Hsm hsm = new Invocation(operator.environment(), nowhere, nowhere, operator).open()) {
-            return work.apply(hsm.admin().service());
+            return work.apply(hsm.admin());
         }
     }
 
     /** Both keys always give the same result for one context. */
     private byte[] use(Right operation, String label, long version, int context) {
-        return asClient(service -> service.performWith(
-                        credential,
-                        KeyCall.of(operation, label, version, MESSAGE, new byte[0]),
-                        CallOptions.forCipher(new byte[] {(byte) context}, 0, false),
-                        false,
-                        "")
-                .data());
+        KeyAction action = operation == Right.SIGN
+                ? new KeyAction.Sign(MESSAGE, KeyAction.Scheme.of("", false, false))
+                : new KeyAction.Encrypt(MESSAGE, new byte[0], false);
+        KeyRequest request = KeyRequest.of(label, version, action).withContext(new byte[] {(byte) context});
+        return asClient(
+                admin -> admin.clientKeys().perform(credential, request, TERMS).data());
     }
 
     @Test
@@ -126,7 +128,7 @@ class TransitKeysTest extends LineTest {
 
         assertArrayEquals(ciphertext, use(Right.ENCRYPT, "search", 2, 1));
         assertArrayEquals(signature, use(Right.SIGN, "signers", 1, 1));
-        KeyDetails key = asClient(service -> service.keyDetails(credential, "search", new byte[0]));
+        KeyDetails key = asClient(admin -> admin.service().keyDetails(credential, "search", new byte[0]));
         assertEquals(List.of(2L, 7200L), List.of(key.minDecryption(), key.rotateAfter()));
         assertEquals(
                 Fault.KEY_FUNCTION_NOT_PERMITTED,

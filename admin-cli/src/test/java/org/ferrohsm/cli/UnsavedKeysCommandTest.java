@@ -163,7 +163,7 @@ class UnsavedKeysCommandTest extends KmipFixture {
         exits(0, "key rotate files --yes" + USER);
 
         assertContains(exits(0, "key list" + USER).out(), "files@1");
-        assertContains(exits(0, "doctor --keys" + USER).out(), "no key is missing from the backups");
+        assertContains(exits(15, "doctor --keys" + USER).out(), "no key is missing from the backups");
     }
 
     @Test
@@ -178,7 +178,7 @@ class UnsavedKeysCommandTest extends KmipFixture {
 
         comeBack();
         exits(0, APPLY);
-        assertContains(exits(0, "doctor").out(), "no key is missing from the backups");
+        assertContains(exits(15, "doctor").out(), "no key is missing from the backups");
     }
 
     @Test

@@ -35,9 +35,9 @@ class WaitTest extends CliTest {
 
     /** Everything that a policy can make wait, does. */
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": %d, "default": "allow",
+            {"ferrohsm-policy": 3, "version": %d, "default": "allow",
              "administration": {"approvals": [{"group": "all", "count": 1}],
-                                "operations": ["pin", "initialise", "backup", "rotate", "attributes"]},
+                                "backups": "approve"},
              "rules": [
               {"name": "use", "keys": {"labels": ["*"]}, "approvals": [{"group": "all", "count": 1}],
                "operations": ["sign", "verify", "encrypt", "decrypt", "destroy"]},

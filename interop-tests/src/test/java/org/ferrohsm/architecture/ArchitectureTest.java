@@ -179,11 +179,10 @@ class ArchitectureTest {
     }
 
     @Test
-    void only_the_adapters_and_the_stored_form_know_the_older_form_of_a_request() {
+    void only_kept_calls_know_the_stored_form_of_a_request() {
         noClasses()
                 .that()
-                .haveNameNotMatching(
-                        ".*\\.(ServiceOperations|ClientKeyOperations|OlderOperations|KeyCallCodec|StoredCall)(\\$.*)?")
+                .haveNameNotMatching(".*\\.(ServiceOperations|KeyCallCodec|StoredCall)(\\$.*)?")
                 .should()
                 .dependOnClassesThat(belongToAnyOf(KeyCall.class))
                 .check(CLASSES);

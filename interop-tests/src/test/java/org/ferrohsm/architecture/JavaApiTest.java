@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Compares the Java API, which the manual lists, with that of the last release. released/api.sh makes that release's jar. */
 @Tag("slow")
 class JavaApiTest {
-    private static final Path RELEASED = Path.of("src/test/resources/released/1.1.0/api.jar");
+    private static final Path RELEASED = Path.of("src/test/resources/released/1.2.0/api.jar");
 
     @TempDir
     static Path folder;

@@ -149,7 +149,7 @@ class AdministrationIT {
     void a_policy_takes_effect_after_its_approval() throws IOException {
         String token = newToken("governed");
         Files.writeString(folder.resolve("policy"), """
-                {"ferrohsm-policy": 1, "version": 7, "default": "allow",
+                {"ferrohsm-policy": 3, "version": 7, "default": "allow",
                  "administration": {"approvals": [{"group": "board", "count": 1}]},
                  "rules": [{"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign"],
                             "approvals": [{"group": "board", "count": 1}]}]}
@@ -250,8 +250,8 @@ class AdministrationIT {
         admitOtherAccounts();
         String token = newToken("veto");
         Files.writeString(folder.resolve("policy"), """
-                {"ferrohsm-policy": 1, "version": 1, "default": "allow",
-                 "administration": {"approvals": [{"group": "alone", "count": 1}], "operations": ["backup"]}}""");
+                {"ferrohsm-policy": 3, "version": 1, "default": "allow",
+                 "administration": {"approvals": [{"group": "alone", "count": 1}], "backups": "approve"}}""");
         Files.writeString(folder.resolve("setup"), """
                 {"ferrohsm-apply": 1, "tokens": {"veto": {"policy": "policy"}}}""");
         shell(OFFICER, "policy apply " + file("policy") + token + SO).failed().says("daemon.officers.first-policy");

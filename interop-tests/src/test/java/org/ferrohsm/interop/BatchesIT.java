@@ -40,7 +40,7 @@ class BatchesIT {
 
     private static final String APPROVE_A_POLICY = """
             cat >policy.json <<'END'
-            {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+            {"ferrohsm-policy": 3, "version": 1, "default": "allow",
              "administration": {"approvals": [{"group": "officers", "count": 1}]},
              "rules": [
               {"name": "rated", "keys": {"labels": ["rated"]}, "operations": ["sign"], "rate": {"uses": 3, "per": "PT1H"}},

@@ -30,13 +30,17 @@ import org.ferrohsm.cli.Main;
 import org.ferrohsm.cli.input.ConsoleTerminal;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.client.Session;
-import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.admin.CallTerms;
+import org.ferrohsm.core.admin.ClientKeyOperations;
 import org.ferrohsm.core.admin.Derivation;
+import org.ferrohsm.core.admin.KeyAction;
 import org.ferrohsm.core.admin.KeyOrder;
+import org.ferrohsm.core.admin.KeyRequest;
+import org.ferrohsm.core.admin.KeyUsage;
 import org.ferrohsm.core.admin.NamedChange;
 import org.ferrohsm.core.admin.ServiceOperations;
+import org.ferrohsm.core.admin.ServiceOperations.CallResult;
 import org.ferrohsm.core.admin.ServiceOperations.Conditions;
-import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.TestTokens;
@@ -67,6 +71,7 @@ class ReleaseKeyTest {
     private static final String USER = " --pin env:PIN";
     private static final String SO = " --so-pin env:SO_PIN";
     private static final byte[] DATA = new byte[32];
+    private static final KeyAction SIGN = new KeyAction.Sign(DATA, KeyAction.Scheme.of("", false, false));
     private static final byte[] VERSION_2 = Arrays.copyOf(HexFormat.of().parseHex("6668736d00000002"), 24);
     private static final MechanismCall EC = MechanismCall.of(Ckm.CKM_EC_KEY_PAIR_GEN);
     private static final Map<String, String> ENVIRONMENT = new HashMap<>();
@@ -77,6 +82,7 @@ class ReleaseKeyTest {
     private static Cryptoki program;
     private static Session user;
     private static ServiceOperations service;
+    private static ClientKeyOperations clientKeys;
     private static String everyRight;
     private static String original;
     private static byte[] publicKey;
@@ -114,6 +120,7 @@ class ReleaseKeyTest {
         user = program.open(0);
         user.login(Home.pin(Home.PIN));
         service = program.administration().service();
+        clientKeys = program.administration().clientKeys();
         original = run("key show release --json" + USER).succeeded().text();
         publicKey = service.key(everyRight, "release").versions().get(0).publicKey();
     }
@@ -129,9 +136,7 @@ class ReleaseKeyTest {
         var versions = service.key(everyRight, "release").versions();
         assertEquals(1, versions.size());
         assertArrayEquals(publicKey, versions.get(0).publicKey());
-        assertTrue(service.perform(everyRight, call(Right.SIGN), true, "")
-                .waiting()
-                .isPresent());
+        assertTrue(perform("release", SIGN).waiting().isPresent());
     }
 
     @ParameterizedTest
@@ -255,24 +260,23 @@ class ReleaseKeyTest {
 
     @Test
     void a_client_with_every_right_is_refused_or_has_to_ask() {
-        for (KeyCall call : List.of(
-                call(Right.SIGN),
-                KeyCall.of(Right.DESTROY, "release", 1, new byte[0], new byte[0]),
-                KeyCall.change(Right.ROTATE, "release", ""),
-                KeyCall.edit("release", "gone", Optional.empty()),
-                KeyCall.edit("release", "release", Optional.of("")))) {
-            assertTrue(service.perform(everyRight, call, true, "").waiting().isPresent(), call.toString());
+        for (KeyAction action : List.of(
+                SIGN,
+                new KeyAction.Destroy(),
+                new KeyAction.Rotate(true),
+                new KeyAction.Rotate(false),
+                new KeyAction.Edit("gone", Optional.empty()),
+                new KeyAction.Edit("release", Optional.of("")),
+                new KeyAction.Configure(Optional.empty(), Optional.empty(), Optional.of(3600L)))) {
+            assertTrue(perform("release", action).waiting().isPresent(), action.toString());
         }
-        byte[] name = "release".getBytes(StandardCharsets.UTF_8);
         for (Runnable attempt : List.<Runnable>of(
-                () -> service.perform(everyRight, KeyCall.of(Right.WRAP, "carrier", 0, new byte[0], name), true, ""),
-                () -> service.perform(everyRight, KeyCall.edit("carrier", "release", Optional.empty()), true, ""),
-                () -> service.createKey(everyRight, "release", "ec:P-256", true, false, List.of(), Conditions.NONE),
-                () -> service.rotateKey(everyRight, "release", Conditions.NONE),
-                () -> service.addVersion(everyRight, "release"),
-                () -> service.perform(everyRight, KeyCall.configure("release", -1, 2, -1), true, ""),
-                () -> service.perform(everyRight, KeyCall.configure("release", 2, -1, -1), true, ""),
-                () -> service.perform(everyRight, KeyCall.configure("release", -1, -1, 3600), true, ""),
+                () -> perform("carrier", new KeyAction.Wrap("release", "")),
+                () -> perform("carrier", new KeyAction.Edit("release", Optional.empty())),
+                () -> clientKeys.create(
+                        everyRight, "release", "ec:P-256", List.of(KeyUsage.SIGN), List.of(), Conditions.NONE),
+                () -> perform("release", new KeyAction.Configure(Optional.empty(), Optional.of(2L), Optional.empty())),
+                () -> perform("release", new KeyAction.Configure(Optional.of(2L), Optional.empty(), Optional.empty())),
                 () -> service.importVersion(everyRight, "release", new KeyOrder.Wrapped(DATA, "SHA-256")),
                 () -> service.createKeyWith(
                         everyRight,
@@ -284,13 +288,14 @@ class ReleaseKeyTest {
                                 Optional.empty(),
                                 Optional.of(publicKey),
                                 true)),
-                () -> service.retireBelow(everyRight, "release", 2))) {
+                () -> perform("release", new KeyAction.RetireBelow(2)))) {
             assertRefused(attempt);
         }
     }
 
-    private static KeyCall call(Right operation) {
-        return KeyCall.of(operation, "release", 0, DATA, new byte[0]);
+    private CallResult perform(String label, KeyAction action) {
+        long version = action instanceof KeyAction.Destroy ? 1 : 0;
+        return clientKeys.perform(everyRight, KeyRequest.of(label, version, action), CallTerms.of("", true));
     }
 
     /** Whichever fault it is, the check after each test shows that nothing has happened. */

@@ -70,7 +70,7 @@ class RemoteSigningIT {
         home = new Home(folder).with("PIN", Home.PIN).with("SO_PIN", Home.SO_PIN);
         home.newToken("acme");
         home.write("policy.json", """
-                {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+                {"ferrohsm-policy": 3, "version": 1, "default": "allow",
                  "administration": {"approvals": [{"group": "release", "count": 1}]},
                  "rules": [{"name": "release", "keys": {"labels": ["release", "nightly"]}, "operations": ["sign"],
                             "approvals": [{"group": "release", "count": 2}]}]}

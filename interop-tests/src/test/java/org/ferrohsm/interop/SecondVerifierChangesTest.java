@@ -30,7 +30,7 @@ class SecondVerifierChangesTest {
     private static final String PIN = "24681357";
     private static final String SO = " --so-pin env:PIN";
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": %d, "default": "allow", "description": "Vydání %1$d",
+            {"ferrohsm-policy": 3, "version": %d, "default": "allow", "description": "Vydání %1$d",
              "administration": {"approvals": [{"group": "admins", "count": 1}]}}
             """;
 

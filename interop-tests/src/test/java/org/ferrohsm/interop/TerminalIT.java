@@ -69,7 +69,7 @@ class TerminalIT {
                     .succeeded();
         }
         home.write("policy.json", """
-                {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+                {"ferrohsm-policy": 3, "version": 1, "default": "allow",
                  "administration": {"approvals": [{"group": "release", "count": 1}]},
                  "rules": [{"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign"],
                             "approvals": [{"group": "release", "count": 2}]}]}

@@ -145,7 +145,7 @@ class KeyStoreChangesTest {
     @Test
     void an_entry_that_the_policy_keeps_goes_to_the_trash_with_its_public_key_and_certificate() throws Exception {
         files.applyPolicy("""
-                {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+                {"ferrohsm-policy": 3, "version": 1, "default": "allow",
                  "administration": {"approvals": [{"group": "officers", "count": 1}]},
                  "lifecycle": [{"tags": ["kept"], "trash": "P30D"}]}
                 """);
@@ -237,7 +237,7 @@ class KeyStoreChangesTest {
     @Test
     void a_permanent_key_replaces_an_entry_that_the_policy_keeps_in_the_trash() throws Exception {
         files.applyPolicy("""
-                {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+                {"ferrohsm-policy": 3, "version": 1, "default": "allow",
                  "administration": {"approvals": [{"group": "officers", "count": 1}]},
                  "lifecycle": [{"trash": "P30D"}]}
                 """);

@@ -157,7 +157,7 @@ public final class Report {
         }
     }
 
-    /** For how many seconds the node keeps an application without connections; empty if it is too old for that. */
+    /** For how many seconds the node keeps an application without connections. Only the answer to C_Attach has it. */
     public OptionalLong kept() {
         return kept;
     }

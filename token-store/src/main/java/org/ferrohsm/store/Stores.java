@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.ferrohsm.platform.Feature;
 import org.ferrohsm.platform.Host;
 import org.ferrohsm.store.api.Migration;
@@ -78,9 +78,9 @@ public final class Stores {
      * Creates a store's tables, or brings them to the current format.
      *
      * @param roles database roles that get the rights of a node
-     * @param beforeUpgrade reads the entries of a store in an older format, and throws if it must not be changed
+     * @param beforeUpgrade reads a store in an earlier format, which may still be in use, and returns whether to migrate it
      */
-    public static Migration migrate(String url, List<String> roles, Consumer<StoreReader> beforeUpgrade) {
+    public static Migration migrate(String url, List<String> roles, Predicate<StoreReader> beforeUpgrade) {
         if (isRemote(url)) {
             return PostgresMaintenance.migrate(url, roles, beforeUpgrade);
         }
@@ -91,7 +91,7 @@ public final class Stores {
             open(url).close();
             return new Migration(FileStore.VERSION, FileStore.VERSION);
         }
-        return SqliteStore.migrate(file(url));
+        return SqliteStore.migrate(file(url), beforeUpgrade);
     }
 
     /**

@@ -35,7 +35,6 @@ import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.config.ConfigValues;
 import org.ferrohsm.core.config.IneffectiveSetting;
 import org.ferrohsm.core.config.RemoteFile;
-import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.findings.FindingKind;
 import org.ferrohsm.crypto.engine.Engines;
@@ -81,10 +80,6 @@ public final class Doctor extends Verb {
                     List<NodeCheck> checks = NodeCheck.of(file, timeout, System::nanoTime);
                     findings.addAll(
                             NodeFindings.of(file, checks, Machine.clock().instant()));
-                    if (checks.stream()
-                            .anyMatch(check -> check instanceof NodeCheck.Ready ready && !ready.takesSettings())) {
-                        findings.addAll(Findings.of(IneffectiveSetting.onOlderNode(values)));
-                    }
                 }
             } else {
                 examine(invocation.config(), findings);
@@ -137,15 +132,7 @@ public final class Doctor extends Verb {
     }
 
     private static List<Finding> listed(Hsm hsm, Optional<Session> user) {
-        try {
-            return hsm.admin().findings().examine(user.map(Session::handle));
-        } catch (HsmException e) {
-            if (e.fault() != Fault.FUNCTION_NOT_SUPPORTED) {
-                throw e;
-            }
-            return List.of(Findings.warning(
-                    "store", "not checked: the daemon is of an earlier release", "upgrade it, and restart it"));
-        }
+        return hsm.admin().findings().examine(user.map(Session::handle));
     }
 
     /** The daemon cannot read the service's folder. */

@@ -35,7 +35,7 @@ final class KeyFindings {
                             "correct the policy or the client before its server next starts, or destroy the keys"))
                     .toList();
         } catch (HsmException e) {
-            // The daemon is of an earlier release, or this user may not list its clients.
+            // This user may not list its clients.
             return List.of();
         }
     }

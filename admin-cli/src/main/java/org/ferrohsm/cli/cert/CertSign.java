@@ -175,8 +175,8 @@ public final class CertSign extends Verb {
             ca.register(certificate);
         } catch (HsmException e) {
             String advice = "; `ferrohsm cert revoke --certificate FILE` can still revoke it";
-            // A daemon of an earlier release keeps no records, and a network client cannot add one.
-            if (e.fault() != Fault.FUNCTION_NOT_SUPPORTED && e.fault() != Fault.ACTION_PROHIBITED) {
+            // A network client cannot add a record.
+            if (e.fault() != Fault.ACTION_PROHIBITED) {
                 throw e.fault()
                         .because("the certificate is signed, but could not be recorded: " + e.getMessage() + advice, e);
             }

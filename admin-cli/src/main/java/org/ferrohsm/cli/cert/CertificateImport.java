@@ -26,7 +26,6 @@ import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.call.CertificateTemplate;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.fault.HsmException;
 import org.jspecify.annotations.Nullable;
 
 /** Stores the certificates of a file. Everything is checked before the first is stored, and a second run stores only what is missing. */
@@ -110,16 +109,7 @@ final class CertificateImport {
         List<CertificatePlace> issuers =
                 additions.stream().filter(place -> brings(step, place)).toList();
         if (!issuers.isEmpty()) {
-            try {
-                return hsm.admin().keys().importChain(session.handle(), step.change());
-            } catch (HsmException e) {
-                if (e.fault() != Fault.FUNCTION_NOT_SUPPORTED) {
-                    throw e;
-                }
-                // The daemon is of an older release.
-                create(issuers);
-                additions.removeAll(issuers);
-            }
+            return hsm.admin().keys().importChain(session.handle(), step.change());
         }
         return changes.apply(step.change()).plan();
     }

@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
         name = "kmip",
         description = {
             "enrols a certificate with which a database, hypervisor or appliance uses KMIP as a client",
-            "Makes a key and a certificate, unless --request or --pin-certificate is given. The client needs the right kmip. If a policy is in force, the SO needs approval for this. So do the client's owners, if the certificate was another client's, or if the client can fetch and the policy has version 2."
+            "Makes a key and a certificate, unless --request or --pin-certificate is given. The client needs the right kmip. If a policy is in force, the SO needs approval for this. So do the client's owners, if the certificate was another client's, or if the client can fetch."
         })
 public final class ClientKmip extends CredentialVerb {
     private static final long DEFAULT_DAYS = 3650;

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
         name = "remote",
         description = {
             "writes the file with which PKCS#11 and Java programs on another machine act as a client",
-            "The client needs the right remote. If a policy is in force, the SO needs approval for this; the client's owners do not, unless it can fetch keys and the policy has version 2."
+            "The client needs the right remote. If a policy is in force, the SO needs approval for this; the client's owners do not, unless it can fetch keys."
         })
 public final class ClientRemote extends CredentialVerb {
     private static final String SUPPLIED_IVS =

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
         name = "token",
         description = {
             "creates an API token and prints it, once",
-            "If a policy is in force, the SO needs approval for this; the client's owners do not, unless it can fetch keys and the policy has version 2."
+            "If a policy is in force, the SO needs approval for this; the client's owners do not, unless it can fetch keys."
         })
 public final class ClientToken extends CredentialVerb {
     @Option(names = "--days", paramLabel = "DAYS", description = "how long it is valid, at most 366 (default: 90)")

@@ -20,8 +20,6 @@ import org.ferrohsm.core.admin.ClientOperations.Identity;
 import org.ferrohsm.core.admin.ClientOperations.NewCredential;
 import org.ferrohsm.core.admin.CredentialOperations.FileForm;
 import org.ferrohsm.core.config.ServiceFolders;
-import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.platform.HeldFolder;
 import org.ferrohsm.platform.PrivateFiles;
 import org.jspecify.annotations.Nullable;
@@ -80,17 +78,7 @@ abstract class CredentialFileVerb extends CredentialVerb {
     private NewCredential create(
             Administration admin, long session, Identity identity, List<String> conditions, FileForm form) {
         String service = Account.of(account);
-        try {
-            return admin.credentials().create(session, client, identity, conditions, days, service, form);
-        } catch (HsmException e) {
-            if (e.fault() != Fault.FUNCTION_NOT_SUPPORTED) {
-                throw e;
-            }
-            // Daemons of earlier releases keep no form, and the earliest know no claims.
-            return conditions.isEmpty()
-                    ? admin.clients().createCredentialFor(session, client, identity, days, service)
-                    : admin.clients().createCredentialForClaims(session, client, identity, conditions, days, service);
-        }
+        return admin.credentials().create(session, client, identity, conditions, days, service, form);
     }
 
     /** Looks up what the file needs, before the credential is created. */

@@ -11,7 +11,6 @@ import org.ferrohsm.core.admin.AuditOperations.AnchorPlace;
 import org.ferrohsm.core.anchor.AnchorCopies;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.config.NamedCode;
-import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.jspecify.annotations.Nullable;
 
@@ -25,15 +24,8 @@ public final class ConfiguredAnchors {
         NamedCode.checkAnchors(config.values());
         Map<String, AnchorPlace> places = new LinkedHashMap<>();
         config.anchorPlaces().forEach(place -> places.put(place.name(), place));
-        try {
-            if (audit != null) {
-                audit.anchorPlaces().forEach(place -> places.putIfAbsent(place.name(), place));
-            }
-        } catch (HsmException e) {
-            if (e.fault() != Fault.FUNCTION_NOT_SUPPORTED) {
-                throw e;
-            }
-            invocation.remark("The daemon is of an earlier release, which does not tell its anchors: restart it.");
+        if (audit != null) {
+            audit.anchorPlaces().forEach(place -> places.putIfAbsent(place.name(), place));
         }
         return new AnchorCopies(
                 List.copyOf(places.values()),

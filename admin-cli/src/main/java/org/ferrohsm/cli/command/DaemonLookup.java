@@ -129,6 +129,10 @@ final class DaemonLookup {
             }
         } catch (HsmException e) {
             daemon.close();
+            if (e.fault() == Fault.FUNCTION_NOT_SUPPORTED && (expected || !config.isSet(ConfigKey.STORE))) {
+                // The daemon is too old. Another store must not take its place.
+                throw e;
+            }
             if (!config.isSet(ConfigKey.STORE) && (expected || !isForOthers(e))) {
                 requireExistingStore(e);
             }
@@ -138,9 +142,7 @@ final class DaemonLookup {
 
     private void requireExistingStore(HsmException failure) {
         if (config.storeFile().filter(Files::exists).isEmpty()) {
-            throw failure.fault() == Fault.FUNCTION_NOT_SUPPORTED
-                    ? Fault.FUNCTION_NOT_SUPPORTED.because("the daemon is older than this command: restart it", failure)
-                    : failure;
+            throw failure;
         }
         remarks.accept("Using " + config.store() + " directly, because the daemon is not available.");
     }

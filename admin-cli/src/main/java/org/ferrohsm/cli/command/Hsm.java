@@ -178,14 +178,7 @@ public final class Hsm implements AutoCloseable {
 
     /** The verdicts on the keys under the quorum of a session's token. */
     public ProtectionOperations.Report protection(Session session, boolean allKeys) {
-        ProtectionOperations.Report report =
-                ProtectionOperations.Report.of(() -> admin().protection().verdicts(session.handle(), allKeys));
-        boolean isMoot = report.equals(ProtectionOperations.Report.UNKNOWN)
-                && admin().governance()
-                        .policy(session.handle())
-                        .filter(active -> PolicyReader.read(active.text()).hasQuorum())
-                        .isEmpty();
-        return isMoot ? ProtectionOperations.Report.NONE : report;
+        return admin().protection().verdicts(session.handle(), allKeys);
     }
 
     /** Closes sessions and logs out. */

@@ -132,7 +132,7 @@ public final class Invocation implements AutoCloseable {
                     "`remote` or FERROHSM_REMOTE names " + values.remote().get()
                             + ", so this machine is a network client: run this command on a node, or remove that setting");
         }
-        HsmConfig config = backend.configure(values);
+        HsmConfig config = backend.configure(values).withFailureLog(new RemarkLog(this::remark));
         Invocation holder = shell == null || options.secrets.isGiven() ? this : shell;
         return holder.options.secrets.isGiven() ? config.withSecrets(holder::secrets) : config;
     }

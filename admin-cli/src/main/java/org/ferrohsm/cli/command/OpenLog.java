@@ -9,13 +9,11 @@ import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.admin.AuditEvents.EventFilter;
 import org.ferrohsm.core.admin.AuditEvents.EventPage;
-import org.ferrohsm.core.admin.AuditOperations;
 import org.ferrohsm.core.anchor.AnchorCopies;
 import org.ferrohsm.core.boot.HsmAudit;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.PagedLog;
 import org.ferrohsm.core.config.ConfigKey;
-import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.maintenance.AuditService;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +48,7 @@ public record OpenLog(
             return new OpenLog(
                     new AuditService(new PagedLog(daemon.admin().audit())),
                     daemon.admin().audit()::events,
-                    millis -> firstSince(daemon.admin().audit(), millis),
+                    millis -> daemon.admin().audit().firstSince(millis),
                     null,
                     false,
                     () -> ConfiguredAnchors.of(invocation, daemon.admin().audit()),
@@ -69,18 +67,6 @@ public record OpenLog(
                     local::close);
         } catch (HsmException e) {
             throw Hsm.openFailure(e);
-        }
-    }
-
-    /** A daemon of an earlier release cannot tell. */
-    private static long firstSince(AuditOperations audit, long millis) {
-        try {
-            return audit.firstSince(millis);
-        } catch (HsmException e) {
-            if (e.fault() != Fault.FUNCTION_NOT_SUPPORTED) {
-                throw e;
-            }
-            return 0;
         }
     }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.command;
 
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
@@ -28,6 +29,8 @@ import org.ferrohsm.platform.Host;
 final class PrivateDaemonLookup {
     /** The library waits as long as a starting daemon uses the processor, which one that is stuck in a loop does for ever. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private static final int USER_VERSION_OFFSET = 60;
 
     private final HsmConfig config;
     private final Map<String, String> environment;
@@ -66,7 +69,19 @@ final class PrivateDaemonLookup {
                 && hasSuccessor
                 && !needsOwnEnvironment
                 // The FIPS module would be loaded anew each time that the store opens.
-                && !config.isSet(ConfigKey.ENGINE_JAR);
+                && !config.isSet(ConfigKey.ENGINE_JAR)
+                // The report of a migration would only be in the daemon's log.
+                && !hasFirstFormat(config.storeFile().orElseThrow());
+    }
+
+    /** Reads the format from the header of SQLite's file, because loading SQLite would take longer than most commands. */
+    private static boolean hasFirstFormat(Path store) {
+        try (DataInputStream in = new DataInputStream(Files.newInputStream(store))) {
+            in.skipNBytes(USER_VERSION_OFFSET);
+            return in.readInt() == 1;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /** Asks the library's own code, so that the command and the user's programs agree on which daemon is theirs. */

@@ -6,10 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Supplier;
 import org.ferrohsm.core.admin.GovernanceOperations;
-import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.approval.FileList;
 import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.RequestRecord;
@@ -25,12 +22,7 @@ import org.ferrohsm.core.governance.policy.GovernedOperation;
 public record Requests(GovernanceOperations governance, long session) {
     /** Oldest first. */
     public List<RequestRecord> open() {
-        return orAtOlderDaemon(
-                        () -> governance.requestsUpTo(session, Request.NEWEST_VERSION),
-                        () -> governance.requests(session))
-                .stream()
-                .map(RequestRecord::decode)
-                .toList();
+        return governance.requests(session).stream().map(RequestRecord::decode).toList();
     }
 
     public Optional<RequestRecord> find(UUID id) {
@@ -45,20 +37,7 @@ public record Requests(GovernanceOperations governance, long session) {
                 && !FileList.isSubjectOf(request)) {
             return new RequestFile(request, Optional.empty());
         }
-        return new RequestFile(
-                request, orAtOlderDaemon(() -> governance.changeText(session, request.id()), Optional::empty));
-    }
-
-    /** Returns the result of {@code instead} if the daemon's release does not have the operation. */
-    private static <T> T orAtOlderDaemon(Supplier<T> operation, Supplier<T> instead) {
-        try {
-            return operation.get();
-        } catch (HsmException e) {
-            if (e.fault() != Fault.FUNCTION_NOT_SUPPORTED) {
-                throw e;
-            }
-            return instead.get();
-        }
+        return new RequestFile(request, governance.changeText(session, request.id()));
     }
 
     public RequestState state(UUID id) {

@@ -37,11 +37,7 @@ public record Safekeeping(List<SealOperations.Recovery> seals) {
             return List.of("The store and its backups only open with the seal key " + files().get(0)
                     + ": keep a copy of that key in another place.");
         }
-        if (seals.isEmpty()) {
-            // The daemon is of an earlier release.
-            return List.of(
-                    "Keep a copy of the seals' files in another place: `ferrohsm seal status` shows where they are.");
-        }
+
         List<String> lines = new ArrayList<>();
         seals.forEach(seal -> lines.add("The seal " + seal.name() + " " + seal.needs() + "."));
         if (!files().isEmpty()) {

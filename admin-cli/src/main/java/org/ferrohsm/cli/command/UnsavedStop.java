@@ -4,7 +4,6 @@ package org.ferrohsm.cli.command;
 
 import java.util.Optional;
 import java.util.Set;
-import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 
 /** Finds out whether a place of {@code backup.to} has what a verb has stopped. Such verbs take effect without waiting for one. */
@@ -48,10 +47,8 @@ final class UnsavedStop {
         try {
             warning = isExpected ? hsm.admin().store().saveChanges() : Optional.empty();
         } catch (HsmException e) {
-            // The change is made, and must not be reported as failed. An older daemon has no places.
-            warning = e.fault() == Fault.FUNCTION_NOT_SUPPORTED
-                    ? Optional.empty()
-                    : Optional.of("the change is in force, but may not be saved yet: " + e.getMessage());
+            // The change is made, and must not be reported as failed.
+            warning = Optional.of("the change is in force, but may not be saved yet: " + e.getMessage());
         }
     }
 

@@ -19,7 +19,7 @@ public final class SealFindings {
         return ifAvailable(seals::check);
     }
 
-    /** See {@link SealOperations#recovery}; empty for a client that is not an officer, and from a daemon of an earlier release. */
+    /** See {@link SealOperations#recovery}; empty for a client that is not an officer. */
     public static List<SealOperations.Recovery> recovery(SealOperations seals) {
         return ifAvailable(seals::recovery);
     }
@@ -44,7 +44,7 @@ public final class SealFindings {
         return all;
     }
 
-    /** See {@link SealOperations#rootFingerprint}; empty from a daemon of an earlier release. */
+    /** See {@link SealOperations#rootFingerprint}; empty where {@link #recovery} is. */
     public static Optional<String> rootFingerprint(SealOperations seals) {
         return ifAvailable(() -> List.of(seals.rootFingerprint())).stream().findFirst();
     }
@@ -54,7 +54,7 @@ public final class SealFindings {
         return ifAvailable(() -> seals.holders(name));
     }
 
-    /** See {@link SealOperations#nameHolders}; a daemon of an earlier release records none. */
+    /** See {@link SealOperations#nameHolders}; it does nothing for a client that is not an officer. */
     public static void nameHolders(SealOperations seals, String name, List<String> holders) {
         ifAvailable(() -> {
             seals.nameHolders(name, holders);
@@ -62,12 +62,12 @@ public final class SealFindings {
         });
     }
 
-    /** Empty for a client that is not an officer, and from a daemon that lacks the operation. */
+    /** Empty for a client that is not an officer. */
     private static <T> List<T> ifAvailable(Supplier<List<T>> operation) {
         try {
             return operation.get();
         } catch (HsmException e) {
-            if (e.fault() != Fault.ACTION_PROHIBITED && e.fault() != Fault.FUNCTION_NOT_SUPPORTED) {
+            if (e.fault() != Fault.ACTION_PROHIBITED) {
                 throw e;
             }
             return List.of();

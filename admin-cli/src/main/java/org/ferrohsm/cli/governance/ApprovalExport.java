@@ -30,10 +30,7 @@ public final class ApprovalExport extends Verb {
     @Option(names = "--out", required = true, paramLabel = "FILE", description = "a new file")
     Path out = Path.of("");
 
-    @Option(
-            names = "--format",
-            paramLabel = "N",
-            description = "1 leaves out a policy's text, for an approver whose command is older (default: 2)")
+    @Option(names = "--format", paramLabel = "N", description = "2, the only format that is written")
     int format = 2;
 
     ApprovalExport(Invocation invocation) {
@@ -42,15 +39,17 @@ public final class ApprovalExport extends Verb {
 
     @Override
     protected ExitCode run() {
-        if (format != 1 && format != 2) {
-            throw new CliException(ExitCode.USAGE, "--format must be 1 or 2");
+        if (format != 2) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "--format must be 2: leave it out, and upgrade an approver's command that cannot read the file");
         }
         try (Hsm hsm = invocation.open()) {
             Requests requests = request.among(invocation, hsm, choice);
             RequestRecord record = request.in(requests);
             String id = record.request().id().toString();
             RequestFile file = requests.file(record.request());
-            OutputFile.write(out, false, writer -> writer.write((format == 1 ? file.withoutText() : file).write()));
+            OutputFile.write(out, false, writer -> writer.write(file.write()));
             invocation.output().statement("Wrote request " + id + " to " + out + ".", Map.of("id", id));
         }
         return ExitCode.OK;

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "upgrade",
         description = {
-            "rewrites a policy in version 2 of the format, in which all administration needs approval",
+            "rewrites a policy that has \"ferrohsm-policy\": 1 in the current format",
             "It only writes a file. The policy takes effect when it is applied and approved."
         })
 public final class PolicyUpgradeVerb extends Verb {
@@ -69,7 +69,7 @@ public final class PolicyUpgradeVerb extends Verb {
             Optional<Path> applyFile = Optional.ofNullable(file).filter(PolicyUpgradeVerb::isApplyFile);
             List<Source> all = applyFile.map(path -> namedIn(hsm, path)).orElseGet(() -> List.of(single(hsm)));
             List<Source> sources = all.stream()
-                    .filter(source -> !PolicyReader.read(source.text).administersEverything())
+                    .filter(source -> PolicyReader.read(source.text).isOutdated())
                     .toList();
             if (out != null && applyFile.isPresent()) {
                 throw new CliException(ExitCode.USAGE, "--out takes one policy: name the policy's own file");
@@ -96,7 +96,7 @@ public final class PolicyUpgradeVerb extends Verb {
                 }
             }
             if (sources.isEmpty()) {
-                lines.add("There is nothing to upgrade: the policy already has version 2 of the format.");
+                lines.add("There is nothing to upgrade: the policy already has a current format.");
             } else {
                 applyFile.ifPresent(
                         path -> lines.add(next(ShellCommand.of("ferrohsm apply").argument(path.toString()))));
@@ -173,15 +173,15 @@ public final class PolicyUpgradeVerb extends Verb {
 
     private static List<String> describe(Path target, PolicyUpgrade upgrade) {
         List<String> lines = new ArrayList<>();
-        lines.add("Wrote " + target + ", with \"ferrohsm-policy\": 2 and \"version\": "
-                + upgrade.after().version() + ". These will need the approval of "
+        lines.add("Wrote " + target + ", with \"ferrohsm-policy\": "
+                + upgrade.after().format() + " and \"version\": "
+                + upgrade.after().version() + ". These need the approval of "
                 + PolicyWording.people(upgrade.after().administration().quorum())
                 + " too, unless you list them in the \"except\" of \"administration\":");
         upgrade.newlyAdministered().forEach(act -> lines.add("  - " + act));
         if (upgrade.after().protectsNames()) {
             lines.add(
-                    "Keys that need approval must be clean, and the change says what to mend if one is not."
-                            + " A key with an OpenPGP certificate then signs only in that format, unless its rule lists more in \"formats\".");
+                    "A key with an OpenPGP certificate signs only in that format, unless its rule lists more in \"formats\".");
         }
         upgrade.after().rules().stream()
                 .filter(rule -> rule.approval() != null && rule.accounts().isEmpty())
@@ -191,8 +191,7 @@ public final class PolicyUpgradeVerb extends Verb {
                         rule -> lines.add(
                                 "Consider listing who may ask in the \"accounts\" of " + rule.named()
                                         + " before the vote. Otherwise `ferrohsm doctor` calls its keys protected only if each approver's account is on record."));
-        lines.add(
-                "Upgrade every node first: release 1.0.0 cannot use this token afterwards, and there is no way back.");
+
         return lines;
     }
 

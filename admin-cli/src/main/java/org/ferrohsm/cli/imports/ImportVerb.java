@@ -28,7 +28,6 @@ import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Cku;
-import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.secret.SecretBytes;
@@ -121,9 +120,7 @@ abstract class ImportVerb extends Verb {
         try {
             keys.awaitSaved(target.handle());
         } catch (HsmException e) {
-            if (e.fault() != Fault.FUNCTION_NOT_SUPPORTED) {
-                throw e.withPrefix("keep the source: ");
-            }
+            throw e.withPrefix("keep the source: ");
         }
     }
 

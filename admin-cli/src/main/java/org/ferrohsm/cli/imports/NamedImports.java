@@ -31,7 +31,6 @@ import org.ferrohsm.core.admin.NamedKeyOperations.Version;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 
 /**
@@ -120,15 +119,7 @@ final class NamedImports {
     }
 
     private Plan store(KeyOperations keys, NamedChange change) {
-        try {
-            return keys.importNamed(token.handle(), change);
-        } catch (HsmException e) {
-            if (e.fault() != Fault.FUNCTION_NOT_SUPPORTED) {
-                throw e;
-            }
-            // The daemon is of an older release.
-            return named.apply(token.handle(), change, "").plan();
-        }
+        return keys.importNamed(token.handle(), change);
     }
 
     private void placeKey(ObjectImport key, List<ObjectImport> parts, boolean keepsLabels, boolean hasOwnLabel) {

@@ -16,7 +16,6 @@ import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.pki.EncryptedFile;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.admin.NamedKeyOperations.Version;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,13 +40,8 @@ public final class KeyEncrypt extends Verb {
     @Mixin
     AssociatedData associated = new AssociatedData();
 
-    @Option(
-            names = "--format",
-            paramLabel = "N",
-            description = "2 names the key's version in the file, and older releases cannot read it"
-                    + " (default: 1, or 2 with --associated-data)")
-    @Nullable
-    Integer format;
+    @Option(names = "--format", paramLabel = "N", description = "2, the only format that is written")
+    int format = 2;
 
     KeyEncrypt(Invocation invocation) {
         super(invocation);
@@ -55,13 +49,17 @@ public final class KeyEncrypt extends Verb {
 
     @Override
     protected ExitCode run() {
-        int chosenFormat = chosenFormat();
+        if (format != 2) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "--format must be 2: leave it out, and upgrade a command that cannot read the file");
+        }
         try (Hsm hsm = invocation.open()) {
             Session session = pin.loginFor(key, invocation, hsm, choice.in(hsm));
             ChosenKey chosen = key.one(hsm, session);
             FileKeys keys = new FileKeys(session, chosen.openHalf(session), associated.bytes());
             long version = chosen.version().map(Version::number).orElse(0L);
-            EncryptedFile.FirstLine line = new EncryptedFile.FirstLine(chosenFormat, keys.method(), version);
+            EncryptedFile.FirstLine line = new EncryptedFile.FirstLine(format, keys.method(), version);
             files.write(
                     invocation,
                     out -> files.read(in -> {
@@ -70,13 +68,5 @@ public final class KeyEncrypt extends Verb {
                     }));
         }
         return ExitCode.OK;
-    }
-
-    private int chosenFormat() {
-        int lowest = associated.text.isEmpty() ? 1 : 2;
-        if (format != null && (format < lowest || format > 2)) {
-            throw new CliException(ExitCode.USAGE, "--format must be 1 or 2, and --associated-data needs 2");
-        }
-        return format == null ? lowest : format;
     }
 }

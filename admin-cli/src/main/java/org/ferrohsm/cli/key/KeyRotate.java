@@ -114,8 +114,8 @@ public final class KeyRotate extends Verb {
                                     + " check will refuse them all once the last list expires. To keep the old version able to sign,"
                                     + " add the new one with `ferrohsm key generate` instead.");
         } catch (HsmException e) {
-            // A daemon of an earlier release has no such records, and a network client cannot read them.
-            if (e.fault() != Fault.FUNCTION_NOT_SUPPORTED && e.fault() != Fault.ACTION_PROHIBITED) {
+            // A network client cannot read these records.
+            if (e.fault() != Fault.ACTION_PROHIBITED) {
                 throw e;
             }
             return Optional.empty();

@@ -25,8 +25,6 @@ import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.core.access.Names;
 import org.ferrohsm.core.boot.HsmConfig;
-import org.ferrohsm.core.boot.Machine;
-import org.ferrohsm.core.boot.StoreMaintenance;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.crypto.object.PolicyTags;
@@ -189,8 +187,7 @@ final class Answers {
                 job(questions, release),
                 chat(questions, folder),
                 authority,
-                questions.take("--issuer-for", audience, "", Answers::audience),
-                new StoreMaintenance(config, Machine.clock()).olderNodes());
+                questions.take("--issuer-for", audience, "", Answers::audience));
     }
 
     /** Whoever types commas means a space to be part of a name. Scripts have always been able to mix the two. */

@@ -24,16 +24,16 @@ public final class Documents {
     /** The rules for the label keep the key from being renamed, and cover its public key and certificate, which have no tags. */
     private static final String POLICY_TEXT = """
             {
-              "ferrohsm-policy": %4$d,
+              "ferrohsm-policy": 3,
               "version": 1,
               "description": "It takes a quorum to use, destroy, retire or replace a release key.",
               "default": "allow",
               "administration": {"approvals": [{"group": "admins", "count": %1$d}]},
               "rules": [
                 {"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign"], "formats": ["bare"],
-                 "approvals": [{"group": "release", "count": %1$d}], "passkeys": "allow"%3$s},
+                 "approvals": [{"group": "release", "count": %1$d}], "passkeys": "allow", "same-signature": "again"%3$s},
                 {"name": "release-openpgp", "keys": {"tags": ["release-openpgp"]}, "operations": ["sign"], "formats": ["openpgp"],
-                 "approvals": [{"group": "release", "count": %1$d}], "passkeys": "allow"%3$s},
+                 "approvals": [{"group": "release", "count": %1$d}], "passkeys": "allow", "same-signature": "again"%3$s},
                 {"name": "release-only-signs", "keys": {"tags": ["release", "release-openpgp"]}, "effect": "deny",
                  "operations": ["export", "decrypt", "unwrap", "derive", "decapsulate", "digest"]},
                 {"name": "release-stays", "keys": {"tags": ["release", "release-openpgp"]}, "operations": ["destroy"],
@@ -58,10 +58,7 @@ public final class Documents {
 
     static String policy(Plan plan) {
         return POLICY_TEXT.formatted(
-                plan.quorum(),
-                plan.hasAuthority() ? AUTHORITY_RULES.formatted(plan.quorum()) : "",
-                (plan.hasNewestPolicy() ? ", \"same-signature\": \"again\"" : "") + accounts(plan),
-                plan.hasNewestPolicy() ? PolicyDocument.WITH_GROUPS : 2);
+                plan.quorum(), plan.hasAuthority() ? AUTHORITY_RULES.formatted(plan.quorum()) : "", accounts(plan));
     }
 
     /**

@@ -13,7 +13,6 @@ import java.util.Set;
  * The answers to {@code setup}'s questions.
  *
  * @param requesters the people who may ask for a signature besides the job; empty for anyone
- * @param olderNodes the nodes of the store that cannot read version 3 of the policy
  * @param publicKeys the files of those people who need no invitation
  * @param issuerAudience whom the JWTs of the issuer are for; empty for no issuer
  */
@@ -30,15 +29,9 @@ record Plan(
         Optional<CiJob> ci,
         Optional<Chat> chat,
         boolean hasAuthority,
-        Optional<String> issuerAudience,
-        List<String> olderNodes) {
+        Optional<String> issuerAudience) {
     /** A webhook. Its {@code url} is a SOURCE, since the address is a secret. */
     record Chat(String format, String url) {}
-
-    /** Whether the policy has version 3. Naming who may ask matters more than an older node does. */
-    boolean hasNewestPolicy() {
-        return olderNodes.isEmpty() || !requesters.isEmpty();
-    }
 
     List<String> warnings() {
         List<String> warnings = new ArrayList<>();
@@ -48,12 +41,7 @@ record Plan(
         if (administrators.size() == quorum) {
             warnings.add("No administrator is spare: if one loses their key, the policy can never change again.");
         }
-        if (!olderNodes.isEmpty()) {
-            warnings.add("Release 1.1.0 or earlier runs on " + String.join(", ", olderNodes)
-                    + (hasNewestPolicy()
-                            ? ", and cannot read this policy: upgrade before you apply it."
-                            : ", so the policy lacks \"same-signature\": a tool that is run again needs new votes."));
-        }
+
         return warnings;
     }
 

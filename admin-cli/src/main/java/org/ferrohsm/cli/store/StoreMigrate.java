@@ -45,9 +45,19 @@ public final class StoreMigrate extends Verb {
     @Option(
             names = "--backup",
             paramLabel = "FILE",
-            description = "a backup of this store from the last hour, which an upgrade requires")
+            description = "a backup of this store from the last hour, which the upgrade of a PostgreSQL store requires")
     @Nullable
     Path backup;
+
+    @Option(
+            names = "--dry-run",
+            description = "only show what an upgrade would mean for each token. The nodes can keep running")
+    boolean isDryRun;
+
+    @Option(
+            names = "--despite-lost-quorum",
+            description = "upgrade although a token's approvers cannot meet its administration quorum")
+    boolean despiteLostQuorum;
 
     StoreMigrate(Invocation invocation) {
         super(invocation);
@@ -62,6 +72,9 @@ public final class StoreMigrate extends Verb {
         if (password != null && roles.size() != 1) {
             throw new CliException(ExitCode.USAGE, "--create-role needs exactly one --grant ROLE");
         }
+        if (isDryRun && !roles.isEmpty()) {
+            throw new CliException(ExitCode.USAGE, "--dry-run changes nothing, so leave out --grant");
+        }
         StoreMaintenance store = new StoreMaintenance(invocation.config(), Machine.clock());
         List<String> lines = new ArrayList<>();
         if (password != null) {
@@ -70,7 +83,8 @@ public final class StoreMigrate extends Verb {
                             ? "Created the role " + roles.get(0) + "."
                             : "The role " + roles.get(0) + " has the password in " + password + ".");
         }
-        StoreMaintenance.Formats formats = store.migrate(roles, manifest);
+        StoreMaintenance.Formats formats =
+                store.migrate(new StoreMaintenance.Options(roles, manifest, isDryRun, despiteLostQuorum));
         lines.add(describe(formats));
         roles.forEach(role -> lines.add("Nodes can connect as " + role + "."));
         invocation
@@ -79,9 +93,11 @@ public final class StoreMigrate extends Verb {
         return ExitCode.OK;
     }
 
-    private static String describe(StoreMaintenance.Formats formats) {
+    private String describe(StoreMaintenance.Formats formats) {
         if (formats.from() == formats.to()) {
-            return "The store already has format " + formats.to() + ".";
+            return isDryRun
+                    ? "The store has format " + formats.to() + ", and nothing was changed."
+                    : "The store already has format " + formats.to() + ".";
         }
         return formats.from() == 0
                 ? "Created an empty store in format " + formats.to() + "."

@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
         description = {
             "gives a person their own PIN",
             "Programs accept it with the name in front, as alice:PIN. C_LoginUser takes name and PIN" + " separately.",
-            "Under a policy of version 2, the SO cannot choose the PIN, and needs --request."
+            "Under a policy, the SO cannot choose the PIN, and needs --request."
         })
 public final class UserAdd extends Verb {
     @Mixin

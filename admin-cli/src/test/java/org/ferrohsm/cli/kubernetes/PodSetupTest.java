@@ -176,7 +176,7 @@ class PodSetupTest {
         try (SecretBytes passphrase = SecretBytes.adopt("a long passphrase".getBytes(UTF_8))) {
             ApproverKey.Files bea = ApproverFiles.generate("a long passphrase");
             String policy = """
-                    {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+                    {"ferrohsm-policy": 3, "version": 1, "default": "allow",
                      "administration": {"approvals": [{"group": "admins", "count": 1}]}}""";
             Pod pod = new Pod(folder);
             pod.upgrade("""

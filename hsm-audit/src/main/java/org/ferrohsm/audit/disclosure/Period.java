@@ -26,7 +26,7 @@ import org.ferrohsm.store.api.AuditRow;
 public final class Period {
     private static final int MOST_TALLIES = 50_000;
     private static final int MOST_FORKS = 50_000;
-    private static final int FORMAT_WITH_FORKS = 3;
+    private static final int FORMAT = 3;
 
     /** A tally, and the record that it is. */
     record Part(Tally tally, ProvenRecord proven) {
@@ -122,7 +122,7 @@ public final class Period {
         period.gap().ifPresent(after -> {
             throw new ProofException("a tally is missing before " + after.name());
         });
-        if (in.format() < FORMAT_WITH_FORKS) {
+        if (in.format() < FORMAT) {
             return in.format() == 1 ? period : new Period(period.parts, PastRoots.read(in), List.of());
         }
         List<RecordedFork> forks = in.takeAll("fork", MOST_FORKS, text -> {
@@ -130,9 +130,7 @@ public final class Period {
             return fork(ProvenRecord.read(in, words[0], words[1]).record())
                     .orElseThrow(() -> in.wrong("is not a fork of this log"));
         });
-        if (forks.isEmpty()) {
-            in.take("fork");
-        }
+
         return new Period(period.parts, in.has(PastRoots.KEYWORD) ? PastRoots.read(in) : PastRoots.NONE, forks);
     }
 
@@ -148,10 +146,10 @@ public final class Period {
                 .findFirst();
     }
 
-    /** Begins a file in the lowest format that will do, so that earlier releases can check it. */
+    /** Begins a file with the tallies, the forks and the past roots. */
     ProofWriter begin(Writer text, String kind, ProofScan scan, LogReading log, long[] sizes) {
-        int format = sizes.length == 0 ? 1 : 2;
-        ProofWriter out = scan.begin(text, kind, forks.isEmpty() ? format : FORMAT_WITH_FORKS);
+
+        ProofWriter out = scan.begin(text, kind, FORMAT);
         parts.forEach(part -> out.line("tally", part.proven.text()));
         scan.found().stream()
                 .filter(proven -> fork(proven.record()).isPresent())

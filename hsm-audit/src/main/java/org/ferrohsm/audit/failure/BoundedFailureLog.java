@@ -88,6 +88,11 @@ public final class BoundedFailureLog implements FailureLog, AutoCloseable {
         }
     }
 
+    @Override
+    public void tell(String sentence) {
+        output.say(safe(sentence));
+    }
+
     /** Logs an exception of any class that has ended a call or a thread, and returns the message with its id. */
     public String unexpected(String where, Throwable failure) {
         try {

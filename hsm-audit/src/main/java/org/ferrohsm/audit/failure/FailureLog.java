@@ -28,4 +28,7 @@ public interface FailureLog {
 
     /** Reports that an attempt has succeeded, which ends a series of failures. */
     void succeeded(String work);
+
+    /** Tells people of something that happens once in the life of a store, such as its migration. */
+    default void tell(String sentence) {}
 }

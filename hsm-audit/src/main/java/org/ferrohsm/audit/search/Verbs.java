@@ -42,7 +42,7 @@ final class Verbs {
             KEY_JOB          updated      update      the job {job}[ to {kind} {labels}][, which is now {state}]
             TOKEN_INIT       initialised  initialise  the token[ {label}]
             TOKEN_DESTROY    destroyed    destroy     the token
-            TOKEN_CHANGE     changed      change      the token
+            TOKEN_CHANGE     changed      change      the token[: {change}]
             LOGIN            logged       log         in[ with the role {role}][ as {user}][ from {address}]
             LOGOUT           logged       log         out
             SIGN_IN          signed       sign        in[ with the key {approver}]

@@ -56,7 +56,7 @@ final class Connection {
     private void greet() throws IOException {
         try {
             frames.greet();
-        } catch (IOException e) {
+        } catch (IOException | HsmException e) {
             link.close();
             throw e;
         }
@@ -190,7 +190,6 @@ final class Connection {
         return reason == null ? Reason.UNKNOWN : reason;
     }
 
-    /** A daemon of an earlier release refuses this call. */
     private HsmException withCause(HsmException failure) throws IOException {
         String cause =
                 exchange(Call.C_FailureCause, out -> {}, WireReader::text).result();

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.wire.Call;
 import org.ferrohsm.wire.Protocol;
+import org.ferrohsm.wire.Release;
 import org.ferrohsm.wire.WireReader;
 import org.ferrohsm.wire.WireWriter;
 
@@ -43,20 +44,23 @@ final class Frames {
     }
 
     /**
-     * Agrees on the current version of the protocol.
+     * Exchanges releases with the daemon.
      *
-     * @throws IOException if the other end has another
+     * @throws IOException if the other end is no daemon
+     * @throws org.ferrohsm.core.fault.HsmException as {@link Release#requireOfDaemon}
      */
     void greet() throws IOException {
-        int wanted = Protocol.CURRENT.version();
-        frame.clear().put((byte) wanted).flip();
+        frame.clear().put(Release.GREETING).flip();
         link.write(frame);
         link.awaitInput(GREETING_SECONDS);
         frame.clear().limit(1);
         fill();
-        if (frame.get(0) != wanted) {
-            throw new IOException("the other end speaks version " + frame.get(0) + " of the protocol, not " + wanted);
+        byte answer = frame.get(0);
+        if (!Release.isNamedBy(answer) && answer != Protocol.CURRENT.version()) {
+            throw new IOException(
+                    "the other end speaks version " + answer + " of the protocol, not " + Protocol.CURRENT.version());
         }
+        Release.requireOfDaemon(Release.of(answer));
     }
 
     /**

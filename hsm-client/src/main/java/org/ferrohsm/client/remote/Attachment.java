@@ -8,6 +8,7 @@ import java.time.Instant;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.wire.Call;
+import org.ferrohsm.wire.Release;
 import org.ferrohsm.wire.Remote;
 import org.ferrohsm.wire.Report;
 
@@ -16,10 +17,9 @@ final class Attachment {
     /**
      * What a node says when it accepts a client.
      *
-     * @param keeps whether it takes the program's settings, and lets a client return to its application
      * @param resumed whether the application is the earlier one
      */
-    record Welcome(String client, String node, Instant credentialEnds, boolean keeps, boolean resumed) {}
+    record Welcome(String client, String node, Instant credentialEnds, boolean resumed) {}
 
     /** A daemon has answered, and said no. */
     static final class RefusedException extends IOException {
@@ -38,7 +38,7 @@ final class Attachment {
             return fault;
         }
 
-        /** Empty if it is too old to say. */
+        /** The name of the node that has refused. */
         String node() {
             return node;
         }
@@ -83,13 +83,16 @@ final class Attachment {
             if (!answer.isOk()) {
                 throw new RefusedException(answer.failure(), report.node());
             }
+            if (report.kept().isEmpty()) {
+                throw new IOException("the node has a preview of FerroHSM, and this client has release "
+                        + Release.CURRENT + ": upgrade the node");
+            }
             return answer.read(Call.C_Attach, in -> {
                 in.ulong();
                 return new Welcome(
                         in.text(),
                         in.text(),
                         Instant.ofEpochSecond(Math.max(0, Math.min(in.ulong(), Instant.MAX.getEpochSecond()))),
-                        report.kept().isPresent(),
                         report.has(Remote.RESUMED));
             });
         } catch (HsmException e) {

@@ -66,12 +66,7 @@ final class Failover {
     /** Tries each address in one round, while {@code from} stays usable. */
     Optional<Node> once(@Nullable Node from, Deadline deadline, Deadline limit) {
         failures.clear();
-        List<Dialer.Address> addresses = addresses(from, limit);
-        if (from != null && !from.welcome().keeps() && state.hasUnkeptObjects()) {
-            // An older node would drop them if the address led to it again.
-            addresses.remove(from.address());
-        }
-        return first(addresses, from, deadline, limit);
+        return first(addresses(from, limit), from, deadline, limit);
     }
 
     Optional<Node> to(Dialer.Address address, Deadline limit) {
@@ -111,7 +106,7 @@ final class Failover {
                 addresses.stream().filter(dialer.failed()::contains).collect(Collectors.toSet());
         addresses.sort(Comparator.comparing(failed::contains));
         if (from != null
-                && isWorthResuming(from)
+                && state.hasUnkeptObjects()
                 && !dialer.failed().isSilent(from.address())
                 && addresses.remove(from.address())) {
             addresses.add(0, from.address());
@@ -119,14 +114,10 @@ final class Failover {
         return addresses;
     }
 
-    private boolean isWorthResuming(Node from) {
-        return from.welcome().keeps() && state.hasUnkeptObjects();
-    }
-
     private Optional<Node> first(
             List<Dialer.Address> addresses, @Nullable Node from, Deadline deadline, Deadline limit) {
         for (Dialer.Address address : addresses) {
-            boolean own = from != null && address.equals(from.address()) && isWorthResuming(from);
+            boolean own = from != null && address.equals(from.address()) && state.hasUnkeptObjects();
             try {
                 Node node = tryOften(address, own ? from : null, deadline, limit);
                 dialer.failed().remove(address);

@@ -97,7 +97,7 @@ final class Node {
             synchronized (this) {
                 awaitIdleOrRoom(limit);
                 last = all.isEmpty();
-                closed |= last && (!welcome.keeps() || returns++ == TRIES);
+                closed |= last && returns++ == TRIES;
                 if (closed) {
                     return null;
                 }
@@ -170,7 +170,7 @@ final class Node {
     /** Goes on under a new credential, if the node accepts it. Nothing is lost, and nobody else waits. */
     void renew(String credential, Deadline limit) {
         synchronized (this) {
-            if (closed || !welcome.keeps() || !nextRenewal.hasPassed()) {
+            if (closed || !nextRenewal.hasPassed()) {
                 return;
             }
             nextRenewal = Deadline.after(BETWEEN_RENEWALS, nanos);

@@ -31,8 +31,7 @@ public sealed interface NodeCheck {
             String client,
             Duration roundTrip,
             Instant certificateEnds,
-            Instant credentialEnds,
-            boolean takesSettings)
+            Instant credentialEnds)
             implements NodeCheck {}
 
     record Failed(String address, String why) implements NodeCheck {}
@@ -68,8 +67,7 @@ public sealed interface NodeCheck {
                     welcome.client(),
                     roundTrip(connection, deadline),
                     firstEnd(connection.chain(), dialer.file().authorities()),
-                    welcome.credentialEnds(),
-                    welcome.keeps());
+                    welcome.credentialEnds());
         } catch (IOException | HsmException e) {
             return failed(address, e);
         }

@@ -68,12 +68,6 @@ final class RemoteApplication {
         });
     }
 
-    /** Whether its node is too old to take the program's settings. */
-    boolean ignoresSettings() {
-        Node at = node;
-        return at != null && !at.welcome().keeps();
-    }
-
     /** Gets an answer from whichever node gives one. */
     Answer deliver(Request request) {
         try {
@@ -243,21 +237,12 @@ final class RemoteApplication {
                 dialer.refresh();
                 if (hadEarlierCredential
                         || !dialer.file().credential().equals(at.attachment().credential())) {
-                    exclusively(limit, () -> renew(at));
+                    exclusively(limit, () -> search(at));
                 }
             } else {
                 return false;
             }
             return !at.equals(node);
-        }
-
-        private void renew(Node at) {
-            if (at.welcome().keeps()) {
-                search(at);
-            } else {
-                // An older node has logged the application out, so there is nothing to stay for.
-                move(at);
-            }
         }
 
         /** Keeps the node, and so the session objects, unless one is ready. */
@@ -326,7 +311,7 @@ final class RemoteApplication {
     private void end(Node last, boolean forGood) {
         boolean kept =
                 state.hasSessionObjects() || operations.runAt(last.attachment().move());
-        if (forGood && last.welcome().keeps() && kept) {
+        if (forGood && kept) {
             last.finish();
         } else {
             last.close();

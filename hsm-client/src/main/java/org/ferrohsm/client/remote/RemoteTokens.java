@@ -25,9 +25,8 @@ public final class RemoteTokens implements AutoCloseable {
      *
      * @param applications makes more applications, which share what is known of its nodes
      * @param first the application that has asked, in which nobody logs in
-     * @param takesSettings false if its node is too old for the program's settings
      */
-    public record Found(TokenInSlot token, Supplier<Cryptoki> applications, Cryptoki first, boolean takesSettings) {}
+    public record Found(TokenInSlot token, Supplier<Cryptoki> applications, Cryptoki first) {}
 
     /** The tokens in the order of their files, and why each of the others is missing. */
     public record Listing(List<Found> found, List<HsmException> missing) {}
@@ -109,11 +108,7 @@ public final class RemoteTokens implements AutoCloseable {
 
         List<Found> ask() {
             return first.tokens().stream()
-                    .map(token -> new Found(
-                            token,
-                            this::application,
-                            first,
-                            !transport.application().ignoresSettings()))
+                    .map(token -> new Found(token, this::application, first))
                     .toList();
         }
 

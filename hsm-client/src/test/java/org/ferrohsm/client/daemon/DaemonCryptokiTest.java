@@ -20,6 +20,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.wire.Call;
+import org.ferrohsm.wire.Release;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the client makes of a daemon that is away, wrong or hostile. */
 class DaemonCryptokiTest {
-    private static final int CURRENT = 2;
+    private static final int CURRENT = Release.GREETING;
     private static final byte[] INITIALIZED = framed(ScriptedDaemon.ok(Call.C_Initialize));
 
     @TempDir
@@ -84,6 +85,16 @@ class DaemonCryptokiTest {
     @Test
     void another_version_of_the_protocol_is_no_daemon() throws IOException {
         assertEquals(Fault.DEVICE_REMOVED, failure(1).fault());
+    }
+
+    @Test
+    void a_daemon_of_release_1_is_refused_with_both_releases_and_the_remedy() throws IOException {
+        HsmException failure = failure(2);
+
+        assertEquals(Fault.FUNCTION_NOT_SUPPORTED, failure.fault());
+        assertEquals(
+                "this program is FerroHSM 2.x, and the daemon is FerroHSM 1.x: upgrade the daemon, and restart it",
+                failure.getMessage());
     }
 
     @Test

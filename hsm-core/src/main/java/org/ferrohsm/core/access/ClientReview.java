@@ -45,6 +45,18 @@ public final class ClientReview {
                 .collect(Collectors.toSet());
     }
 
+    /** Lists all PINs and all valid credentials, in clauses for the approvers who review them after a migration. */
+    public List<String> logins(UUID token) {
+        List<String> clauses = new ArrayList<>();
+        clauses.add(
+                "approving CONFIRMS the following logins, which could be rolled back unnoticed before the store was migrated");
+        pinHolders(token).stream().sorted().forEach(holder -> clauses.add("a PIN of " + holder));
+        collect(token, (rows, found) -> Clients.list(rows).forEach(each -> note(found, each, validIds(rows, each))))
+                .forEach((client, ids) ->
+                        clauses.add("the credentials " + String.join(", ", ids) + " of the client " + client));
+        return clauses;
+    }
+
     /** The owners whose PIN the SO may know, each with their clients. */
     public SortedMap<String, List<String>> unconfirmedOwners(UUID token) {
         return collect(token, (rows, found) -> {
@@ -63,17 +75,22 @@ public final class ClientReview {
         return collect(token, (rows, found) -> {
             Set<String> approved = approved(rows);
             for (ClientInfo each : Clients.list(rows)) {
-                List<String> ids = each.credentials().stream()
-                        .filter(credential ->
-                                credential.expires() > rows.state().now())
-                        .map(CredentialInfo::id)
-                        .filter(id -> !approved.contains(id))
-                        .toList();
-                if (ClientWording.canFetch(each.client()) && !ids.isEmpty()) {
-                    found.put(each.client().name(), ids);
+                if (ClientWording.canFetch(each.client())) {
+                    note(found, each, validIds(rows, each).filter(id -> !approved.contains(id)));
                 }
             }
         });
+    }
+
+    private static Stream<String> validIds(Registry.Rows rows, ClientInfo client) {
+        return client.credentials().stream()
+                .filter(credential -> credential.expires() > rows.state().now())
+                .map(CredentialInfo::id);
+    }
+
+    private static void note(Map<String, List<String>> found, ClientInfo client, Stream<String> ids) {
+        ids.forEach(id -> found.computeIfAbsent(client.client().name(), name -> new ArrayList<>())
+                .add(id));
     }
 
     private SortedMap<String, List<String>> collect(

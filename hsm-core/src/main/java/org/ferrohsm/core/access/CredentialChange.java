@@ -32,8 +32,7 @@ record CredentialChange(
         String id = credential.info().id();
         boolean canFetch = ClientWording.canFetch(client);
         Optional<IdentityMove> move = identity.flatMap(callers -> claims.move(rows, callers, client.name()));
-        boolean needsApproval =
-                asker.role() == Role.SO || move.filter(this::takesFromOthers).isPresent();
+        boolean needsApproval = asker.role() == Role.SO;
         Registry.Change change = row.with(credentials(now, claims.callersByCredential(rows)))
                 .stored(description, needsApproval)
                 .orElseThrow()
@@ -48,12 +47,6 @@ record CredentialChange(
             change = change.with(ClientReview.withApproved(rows, id));
         }
         return canFetch || move.isPresent() ? change.asCredential() : change;
-    }
-
-    /** Version 1 cannot administer credentials, and leaves owners free among their own clients. */
-    private boolean takesFromOthers(IdentityMove move) {
-        return rows.policy().filter(policy -> !policy.administersEverything()).isPresent()
-                && !move.staysWith(rows, asker.name());
     }
 
     /**

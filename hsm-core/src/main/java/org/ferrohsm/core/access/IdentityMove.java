@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.ferrohsm.core.governance.Registry;
 
 /**
  * The other clients of a token from which a new credential takes an identity, or with which it shares one.
@@ -28,16 +27,6 @@ record IdentityMove(SortedSet<String> clients, SortedSet<String> former, boolean
         }
         move.clients.remove(client);
         return Optional.of(move).filter(any -> !move.clients.isEmpty() || !move.former.isEmpty() || move.hasUnknown);
-    }
-
-    /** Whether a person owns every client that loses something. */
-    boolean staysWith(Registry.Rows rows, String person) {
-        return former.isEmpty()
-                && !hasUnknown
-                && clients.stream()
-                        .allMatch(name -> ClientRow.find(rows, name)
-                                .filter(row -> row.client().owners().contains(person))
-                                .isPresent());
     }
 
     /** For example {@code the client db1}. */

@@ -279,6 +279,7 @@ public final class Plan {
             }
             declared.line().check(() -> Administration.requireNewer(wanted, before));
         }
+        declared.line().check(wanted::requireCurrent);
         put(Kind.POLICY, "", Optional.of(declared.fields()));
         PolicyFailures.warnings(wanted).forEach(warning -> warnings.add("Warning: " + warning + "."));
         return Optional.of(wanted);

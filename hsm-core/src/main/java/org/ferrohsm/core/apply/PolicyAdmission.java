@@ -19,7 +19,7 @@ public record PolicyAdmission(SessionService sessions, NameGuard guard, SecureRa
         implements GovernanceService.KeyAdmission {
     @Override
     public void admit(Session officer, PolicyDocument policy, Consumer<Consumer<StoreReader>> change) {
-        if (!policy.takesOnlyCleanKeys()) {
+        if (!policy.protectsNames()) {
             change.accept(tx -> {});
             return;
         }

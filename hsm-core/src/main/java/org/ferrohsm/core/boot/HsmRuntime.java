@@ -84,6 +84,7 @@ public final class HsmRuntime implements AutoCloseable {
         this.store = store;
         this.computing = computing;
         parts = new ServiceParts(config, computing, store, clock, nanos, policies);
+        new StoreMigration(config, clock, nanos).finish(parts, store());
         clientServices = new LazyClientServices(() -> parts.clientServices(this));
         protection = new ProtectionParts(this, parts.lifecycle.named(), clock);
         worker = parts.auditing.worker(parts.histories, config.failures());

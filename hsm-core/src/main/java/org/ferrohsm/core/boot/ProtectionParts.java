@@ -94,7 +94,6 @@ final class ProtectionParts implements Protection.Sources {
                 runtime.seals().secretFiles(type -> type != SealType.FILE),
                 runtime.storedLog().keyFile(),
                 anchors,
-                runtime.store().olderNodes(),
                 clock.instant());
     }
 

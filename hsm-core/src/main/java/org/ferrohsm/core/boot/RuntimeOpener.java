@@ -20,7 +20,13 @@ final class RuntimeOpener {
     private RuntimeOpener() {}
 
     static HsmRuntime open(HsmConfig config, SealKeySource seals, Clock clock, LongSupplier nanos) {
-        return open(config, StoreOpener.open(config, clock, nanos), seals, clock, nanos, ProfileRules::of);
+        TokenStore raw = StoreOpener.open(config, clock, nanos);
+        if (raw.needsMigration()) {
+            raw.close();
+            new StoreMigration(config, clock, nanos).begin(seals);
+            raw = StoreOpener.open(config, clock, nanos);
+        }
+        return open(config, raw, seals, clock, nanos, ProfileRules::of);
     }
 
     /** Empty for a store without a root key, such as one that a restore has yet to fill. It stays as it is. */

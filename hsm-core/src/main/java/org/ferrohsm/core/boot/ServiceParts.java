@@ -5,9 +5,7 @@ package org.ferrohsm.core.boot;
 import java.io.OutputStream;
 import java.security.SecureRandom;
 import java.time.Clock;
-import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -23,6 +21,7 @@ import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.Modules;
 import org.ferrohsm.core.governance.Registry;
+import org.ferrohsm.core.governance.TokenMigration;
 import org.ferrohsm.core.governance.TokenRemoval;
 import org.ferrohsm.core.governance.approval.VoteCounter;
 import org.ferrohsm.core.governance.ledger.Coverage;
@@ -95,6 +94,7 @@ final class ServiceParts {
     final Gate gate;
     final StateRoot stateRoot;
     final Coverage coverage;
+    final TokenMigration migration;
     final Transactions transactions;
     final SlotService slots;
     final TokenDeletion deletion;
@@ -162,7 +162,17 @@ final class ServiceParts {
             config.values().requireOrdinaryStore(Modules.NAME);
             return new Sandbox();
         };
-        governed = new Governance(transactions, directory, ledger, audit, voteCounter, newSandbox, random, clock);
+        governed = new Governance(
+                transactions,
+                directory,
+                ledger,
+                audit,
+                voteCounter,
+                newSandbox,
+                token -> review().logins(token),
+                random,
+                clock);
+        migration = new TokenMigration(ledger, audit, voteCounter, root, random);
 
         modules = governed.modules();
         awaited =
@@ -200,7 +210,7 @@ final class ServiceParts {
         sessions = new SessionService(
                 directory,
                 tokens.admin,
-                new PinApprovals(governed, tokens.admin, this::ownership),
+                new PinApprovals(governed, tokens.admin, (token, person) -> review().ownership(token, person)),
                 gate,
                 (application, token) -> tokens.access(
                         application,
@@ -267,8 +277,8 @@ final class ServiceParts {
         return maintenance.backups().snapshot(tx, out, progress);
     }
 
-    private List<String> ownership(UUID token, String person) {
-        return new ClientReview(new Registry(governed, directory), pins).ownership(token, person);
+    private ClientReview review() {
+        return new ClientReview(new Registry(governed, directory), pins);
     }
 
     ClientServices clientServices(HsmRuntime runtime) {

@@ -15,6 +15,7 @@ import org.ferrohsm.core.backup.BackupContents;
 import org.ferrohsm.core.backup.Manifest;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.TokenMigration;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.StoreCopy;
 import org.ferrohsm.store.Stores;
@@ -27,8 +28,22 @@ import org.ferrohsm.store.api.TokenStore;
 public final class StoreMaintenance {
     private static final Duration OLDEST_BACKUP = Duration.ofHours(1);
 
-    /** The format before and after a migration; 0 means that there was no store. */
+    /**
+     * What a migration has done.
+     *
+     * @param from the format before it; 0 means that there was no store
+     */
     public record Formats(int from, int to) {}
+
+    /**
+     * How to migrate.
+     *
+     * @param roles database roles that get the rights of a node
+     * @param backup of a file that has been read to its end; only the upgrade of a PostgreSQL store needs one
+     * @param isDryRun whether only to report what an upgrade would do
+     * @param despiteLostQuorum whether to go on although a token could never be administered again
+     */
+    public record Options(List<String> roles, Optional<Manifest> backup, boolean isDryRun, boolean despiteLostQuorum) {}
 
     private final HsmConfig config;
     private final Clock clock;
@@ -57,20 +72,6 @@ public final class StoreMaintenance {
         }
     }
 
-    /** The connected nodes of release 1.1.0 or earlier. It creates no store, and finds none in one that cannot be reached. */
-    public List<String> olderNodes() {
-        try {
-            if (!config.isStoreRemote() || !Stores.hasTables(config.store())) {
-                return List.of();
-            }
-            try (TokenStore store = open(config)) {
-                return store.olderNodes();
-            }
-        } catch (IllegalArgumentException | StoreException | HsmException e) {
-            return List.of();
-        }
-    }
-
     /** Why no program would open the store, if it is retired or an unfinished copy. */
     public Optional<String> refusal() {
         try (TokenStore store = open(config)) {
@@ -95,18 +96,54 @@ public final class StoreMaintenance {
     }
 
     /**
-     * Creates the store's tables, or upgrades them.
-     *
-     * @param roles database roles that get the rights of a node
-     * @param backup of a file that has been read to its end; only an upgrade needs one
+     * Creates the store's tables, or upgrades them. Before it changes anything, it tells the configuration's log what that means for each
+     * token. The tokens of a PostgreSQL store are migrated by the first node that opens it.
      */
-    public Formats migrate(List<String> roles, Optional<Manifest> backup) {
+    public Formats migrate(Options options) {
         StoreOpener.requireOneStore(config);
+        if (options.isDryRun()
+                && (StoreOpener.lacksTables(config)
+                        || config.storeFile().filter(Files::notExists).isPresent())) {
+            throw Fault.ARGUMENTS_BAD.because("there is no store yet: leave out --dry-run to create one");
+        }
         try {
-            Migration done = Stores.migrate(config.store(), roles, tx -> requireBackup(tx, backup));
+            Migration done = Stores.migrate(config.store(), options.roles(), tx -> {
+                List<TokenMigration.Report> tokens = preview(tx);
+                tokens.forEach(token -> token.sentences().forEach(config.failures()::tell));
+                if (options.isDryRun()) {
+                    return false;
+                }
+                if (!options.despiteLostQuorum()) {
+                    StoreMigration.requireQuorums(tokens);
+                }
+                if (config.isStoreRemote() && !tx.tokens().isEmpty()) {
+                    requireBackup(tx, options.backup());
+                }
+                return true;
+            });
+            if (!options.isDryRun()
+                    && config.storeFile().isPresent()
+                    && done.from() > 0
+                    && !new HsmSeals(config).isSealed()) {
+                // Opening it migrates the tokens, and finishes a migration that was interrupted.
+                RuntimeOpener.openIfFilled(config).ifPresent(HsmRuntime::close);
+            }
             return new Formats(done.from(), done.to());
         } catch (IllegalArgumentException | StoreException e) {
             throw StoreOpener.fault(e);
+        }
+    }
+
+    /** The owner of a database need not have a seal. */
+    private List<TokenMigration.Report> preview(StoreReader tx) {
+        try {
+            return new StoreMigration(config, clock, System::nanoTime).preview(tx, config.unsealer());
+        } catch (HsmException e) {
+            config.failures()
+                    .tell("The tokens cannot be read here (" + e.getMessage()
+                            + "). The daemon that first opens the store"
+                            + " logs which requests it closes, and which acts need votes from then on.");
+            return List.of();
         }
     }
 

@@ -88,6 +88,7 @@ public final class Administration {
                             Grants.after(
                                     "put version " + policy.version() + " of the policy in force",
                                     Stream.of(
+                                                    governance.loginsToReview(token, present),
                                                     PolicyEffects.of(present, policy, people),
                                                     FetchRules.losses(
                                                             present.map(ActivePolicy::policy), policy, clients))
@@ -111,22 +112,14 @@ public final class Administration {
         });
     }
 
-    /** Whether any token in the store has a policy of format 2 or later. */
-    public boolean anyAdministersEverything() {
-        return governance
-                .slots()
-                .tokens()
-                .flatMap(token -> Stream.ofNullable(governance.activePolicy(token.id())))
-                .anyMatch(inForce -> inForce.policy().administersEverything());
+    /** Whether any token in the store has a policy. */
+    public boolean hasAnyPolicy() {
+        return governance.slots().tokens().anyMatch(token -> governance.activePolicy(token.id()) != null);
     }
 
-    /** Refuses a policy whose version is not higher than that of the policy in force, or that goes back to format 1. */
+    /** Refuses a policy whose version is not higher than that of the policy in force. */
     public static void requireNewer(PolicyDocument policy, PolicyDocument activePolicy) {
-        if (activePolicy.administersEverything() && !policy.administersEverything()) {
-            throw Fault.ARGUMENTS_BAD.because("the policy in force has \"ferrohsm-policy\": " + activePolicy.format()
-                    + ", and a token never goes back to " + policy.format()
-                    + ": convert the file with `ferrohsm policy upgrade FILE`");
-        }
+
         if (policy.version() <= activePolicy.version()) {
             throw Fault.ARGUMENTS_BAD.because("the policy's version is " + policy.version() + ", and "
                     + activePolicy.version() + " is in force: use a higher version");
@@ -141,11 +134,13 @@ public final class Administration {
             StoreWriter tx, GovernanceState state, GovernedAction governedAction, byte[] text) {
         List<AuditEvent.Builder> events = new ArrayList<>();
         PolicyDocument policy = PolicyReader.read(text);
+        policy.requireCurrent();
         state.put(
                 tx,
                 state.policy(),
                 text,
-                ErasedTokens.hint(policy, governance.slots().initialisation(tx, state.token())));
+                ErasedTokens.hint(
+                        governance.slots().initialisation(tx, state.token()).number()));
         for (RequestRecord open : governance.requestStore().all(tx, state)) {
             if (open.request().subject().operation() != GovernedOperation.REVIEW) {
                 governance

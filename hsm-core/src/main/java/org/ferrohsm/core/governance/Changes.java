@@ -252,7 +252,7 @@ public final class Changes {
          * Applies a change if it is approved or if there is no policy, and otherwise opens a request for it. A token
          * has only one open change, so the requests for any other change are closed.
          *
-         * @param granted the grants that {@link #rehearse} has returned. From policy format 2 on, all of them must fit
+         * @param granted the grants that {@link #rehearse} has returned. All of them must fit
          *     into the request's description
          * @param remarks which keys clients gain or lose, and which keys work without approval. They need not all fit,
          *     because a policy cannot be applied in parts
@@ -265,9 +265,7 @@ public final class Changes {
             byte[] digest = change.digest();
             List<AuditEvent.Builder> ended = supersede(
                     request -> !Arrays.equals(request.subject().data(), digest), "another change has taken its place");
-            if (state.policy()
-                    .filter(active -> active.policy().administersEverything())
-                    .isPresent()) {
+            if (state.policy().isPresent()) {
                 // Close a request that does not list all current grants. Votes are bound to the change's text, which
                 // does not say whose identity a credential takes.
                 ended.addAll(supersede(
@@ -280,10 +278,17 @@ public final class Changes {
             Optional<PolicyDocument> next = change.newPolicy()
                     .map(PolicyReader::read)
                     .or(() -> state.policy().map(ActivePolicy::policy));
+            Stream<String> logins = change.newPolicy().stream()
+                    .flatMap(text -> governance.loginsToReview(governanceState.token(), state.policy()).stream());
             Stream<String> effects =
                     next.stream().flatMap(policy -> PolicyEffects.of(state.policy(), policy, after).stream());
             GovernedAction governedAction = action(
-                    change, granted, Stream.concat(effects, remarks.stream()).toList(), open);
+                    change,
+                    granted,
+                    Stream.of(logins, effects, remarks.stream())
+                            .flatMap(each -> each)
+                            .toList(),
+                    open);
             Optional<ActivePolicy> deciding = state.policy()
                     .or(() -> change.newPolicy()
                             .map(text ->
@@ -296,7 +301,7 @@ public final class Changes {
             Administration.requireReachable(next.orElseThrow(), after);
             if (open.isEmpty()) {
                 requireOthers(deciding.get());
-                if (deciding.get().policy().administersEverything() && !Grants.fit(granted)) {
+                if (!Grants.fit(granted)) {
                     throw Fault.ARGUMENTS_BAD.because(
                             "the change grants too much for approvers to read: apply it in parts");
                 }

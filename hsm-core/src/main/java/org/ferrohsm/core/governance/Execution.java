@@ -24,7 +24,6 @@ import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.core.governance.ledger.Ledger;
 import org.ferrohsm.core.governance.policy.ApprovalTerms;
 import org.ferrohsm.core.governance.policy.Decision;
-import org.ferrohsm.core.governance.policy.Quorum;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.StoreWriter;
 import org.jspecify.annotations.Nullable;
@@ -154,9 +153,8 @@ final class Execution {
                 String why = "the approval of the saved call is no longer valid: make the call again with its data";
                 return saveAndRefuse(answers, Reason.APPROVAL_REQUIRED, why);
             }
-            Optional<String> obstacle = open == null ? obstacle(needs, subject) : Optional.empty();
-            if (obstacle.isPresent()) {
-                return saveAndRefuse(answers, Reason.POLICY_DENIED, obstacle.get());
+            if (open == null && !activePolicy.people().canApprove(needs.terms(), subject.requester())) {
+                return saveAndRefuse(answers, Reason.POLICY_DENIED, unreachable(needs, subject));
             }
             if (open == null || open.state() != RequestState.APPROVED) {
                 return pending(open != null ? join(open) : request(subject, needs.terms()), needs, answers);
@@ -230,21 +228,6 @@ final class Execution {
         return request.isPresent();
     }
 
-    /**
-     * Returns why no request can be opened, or empty if one can. Either the approvers cannot meet the quorum, or a node
-     * is too old to read the request, which would keep that node from opening any other request.
-     */
-    private Optional<String> obstacle(Decision.NeedsApproval needs, Subject subject) {
-        if (!activePolicy.people().canApprove(needs.terms(), subject.requester())) {
-            return Optional.of(unreachable(needs, subject));
-        }
-        List<String> older = needs.terms().quorum().administration().isEmpty() ? List.of() : store.olderNodes();
-        return older.stream()
-                .findFirst()
-                .map(node -> "it needs " + needs.terms().quorum() + ", and the node " + node
-                        + " is too old to read such a request: upgrade or stop that node, or ask there");
-    }
-
     private String unreachable(Decision.NeedsApproval needs, Subject subject) {
         return "it needs " + needs.terms().quorum() + " (" + needs.reason() + "), "
                 + (activePolicy.people().canApprove(needs.terms(), RequesterId.NOBODY)
@@ -281,16 +264,7 @@ final class Execution {
             requestStore.end(tx, state, record, RequestState.Event.SUPERSESSION, ClosingReason.APPROVALS_VOID, events);
             return null;
         }
-        // Close a request of release 1.1.0 that can never be met: that release added the administration's seats to
-        // those of the rules.
-        Quorum quorum = record.request().quorum();
-        if (record.state() == RequestState.PENDING
-                && !quorum.equals(terms.quorum())
-                && !activePolicy.people().canMeet(quorum)) {
-            requestStore.end(
-                    tx, state, record, RequestState.Event.SUPERSESSION, "it needs more people than there are", events);
-            return null;
-        }
+
         return record;
     }
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.ferrohsm.audit.cbor.CborException;
@@ -30,6 +31,7 @@ import org.ferrohsm.core.governance.module.Message;
 import org.ferrohsm.core.governance.module.Sandbox;
 import org.ferrohsm.core.governance.people.People;
 import org.ferrohsm.core.governance.policy.Decision;
+import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.crypto.object.HsmObject;
@@ -58,6 +60,7 @@ public final class Governance {
     private final Modules modules;
     private final SignedCertificates signedCertificates;
     private final Clock clock;
+    private final Function<UUID, List<String>> logins;
     private final Map<UUID, Seen> seen = new ConcurrentHashMap<>();
 
     /** A cached policy, with the value of the token's governance state from which it was read. */
@@ -70,6 +73,7 @@ public final class Governance {
             AuditLog audit,
             VoteCounter voteCounter,
             Supplier<Sandbox> newSandbox,
+            Function<UUID, List<String>> logins,
             SecureRandom random,
             Clock clock) {
         this.store = store;
@@ -79,6 +83,7 @@ public final class Governance {
         this.requestStore = new RequestStore(voteCounter, random);
         this.modules = new Modules(store, ledger, newSandbox);
         this.clock = clock;
+        this.logins = logins;
         this.signedCertificates = new SignedCertificates(this, clock);
     }
 
@@ -414,6 +419,16 @@ public final class Governance {
         } catch (CborException e) {
             throw Fault.DEVICE_ERROR.because("the list of approvers is damaged", e);
         }
+    }
+
+    /**
+     * Returns the clauses with which a request for a new policy asks approvers to review the token's PINs and credentials.
+     * There are none unless the policy in force {@linkplain PolicyDocument#isOutdated is outdated}.
+     */
+    List<String> loginsToReview(UUID token, Optional<ActivePolicy> inForce) {
+        return inForce.filter(active -> active.policy().isOutdated())
+                .map(active -> logins.apply(token))
+                .orElse(List.of());
     }
 
     AuditLog audit() {

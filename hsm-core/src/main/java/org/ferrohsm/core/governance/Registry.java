@@ -276,9 +276,7 @@ public final class Registry {
             governance.ledger().save(tx, state, store(tx, rows, requestedBy, action, change));
             return Optional.empty();
         }
-        // Under policy format 1, the approval is not bound to the grants: a node of release 1.0.0 must find the same
-        // request, and knows no grants.
-        Change bound = policy.get().policy().administersEverything() ? change.boundInFull() : change;
+        Change bound = change.boundInFull();
         GovernedOperation operation = isCredential ? GovernedOperation.CREDENTIAL : GovernedOperation.PEOPLE;
         Optional<HsmException> refusal = governance.perform(
                 tx,

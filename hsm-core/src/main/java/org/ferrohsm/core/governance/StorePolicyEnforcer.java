@@ -196,7 +196,7 @@ public final class StorePolicyEnforcer {
                     .read(tx, token.id())
                     .ifPresent(state -> Governance.policy(tx, state)
                             .filter(this::hasSay)
-                            .filter(activePolicy -> !erased.includes(tx, state, activePolicy))
+                            .filter(activePolicy -> !erased.includes(tx, state))
                             .ifPresent(activePolicy ->
                                     all.add(new Governed(state, activePolicy, action(token.id(), requester)))));
         }

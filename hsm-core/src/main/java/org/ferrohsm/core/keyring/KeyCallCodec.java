@@ -40,10 +40,10 @@ import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
 import org.ferrohsm.core.fault.Fault;
 
 /**
- * Converts between a {@link KeyRequest} and its older form, which released programs send and in which calls are kept and hashed
+ * Converts between a {@link KeyRequest} and the form in which calls are kept and hashed
  * (docs/spec/service.md, "Calls that wait"). Neither direction can ever change.
  */
-public final class KeyCallCodec {
+final class KeyCallCodec {
     private static final byte[] NOTHING = new byte[0];
     private static final String SEPARATOR = ";";
     private static final long UNCHANGED = -1;
@@ -53,8 +53,7 @@ public final class KeyCallCodec {
 
     private KeyCallCodec() {}
 
-    /** Reads what a program has sent. */
-    public static KeyRequest decode(KeyCall call, Optional<CallOptions> options) {
+    private static KeyRequest decode(KeyCall call, Optional<CallOptions> options) {
         word(call.algorithm().replace(" ", ""));
         KeyAction action =
                 use(call, options.map(KeyCallCodec::checked).orElse(CallOptions.forCipher(NOTHING, 0, false)));
@@ -307,7 +306,7 @@ public final class KeyCallCodec {
         return wrapping.equals(Algorithm.RSA_AES) ? " " + wrapping : "";
     }
 
-    /** The lowest format that can hold a call. A release that does not know all of it would make another. */
+    /** The lowest format that can hold a call. */
     static long format(KeyCall call) {
         if (isForFiles(call)) {
             return FileCalls.isEmbedded(text(call.extra()), call.data()) ? CallFormat.SIXTH : CallFormat.FIFTH;

@@ -29,7 +29,7 @@ import org.ferrohsm.crypto.primitive.Binding;
 
 /**
  * Checks whether a key that enters a token, through any interface, has the value of one of the token's protected keys
- * (ADR 108). Such a copy must not escape the rules of its original. Under version 2 of the policy, the administration
+ * (ADR 108). Such a copy must not escape the rules of its original. The administration
  * must also approve storing it.
  */
 final class ArrivingKeys {
@@ -98,7 +98,7 @@ final class ArrivingKeys {
     static Optional<ObjectApproval> approval(
             NameGuard guard, Session session, AuditAction action, List<HsmObject> objects) {
         PolicyDocument policy = guard.policy(session.access().token())
-                .filter(PolicyDocument::takesOnlyCleanKeys)
+                .filter(PolicyDocument::protectsNames)
                 .orElse(null);
         if (policy == null) {
             return Optional.empty();

@@ -38,7 +38,7 @@ import org.ferrohsm.store.api.StoreReader;
 
 /**
  * Checks that protected keys are clean. A key is clean if its token's profile is not {@code compat} and
- * {@code doctor --keys} has no objection to it. Under version 2 of the policy, only a clean key can come under a
+ * {@code doctor --keys} has no objection to it. Only a clean key can come under a
  * protecting rule (docs/spec/policy.md).
  */
 public final class CleanKeys {
@@ -77,7 +77,7 @@ public final class CleanKeys {
     }
 
     /**
-     * Returns the objections to each key that the policy in force protects, under either version of the policy. The map
+     * Returns the objections to each key that the policy in force protects. The map
      * is keyed by the key's name, or by its id if it has no name, and a clean key has an empty list. This needs a
      * user's login, and reads every object.
      */
@@ -115,11 +115,21 @@ public final class CleanKeys {
      */
     public static Predicate<StoreReader> admit(
             NameGuard guard, Session user, PolicyDocument policy, List<KeyChange> changes) {
-        if (!policy.takesOnlyCleanKeys()) {
+        if (!policy.protectsNames()) {
             return tx -> true;
         }
-        requireProfile(policy, user.access().rules().profile());
-        CleanKeys check = of(guard, user, policy, Planned.of(changes));
+        TokenAccess access = user.access();
+        Profile profile = access.rules().profile();
+        // The keys under an outdated policy have never been checked. With the profile compat none can be clean, but a
+        // migrated
+        // token must be able to replace its policy.
+        Optional<PolicyDocument> checked =
+                guard.policy(access.token()).filter(inForce -> !inForce.isOutdated() || profile == Profile.COMPAT);
+        if (checked.filter(PolicyDocument::protectsNames).isEmpty()) {
+            requireProfile(policy, profile);
+        }
+        CleanKeys check =
+                new CleanKeys(new NameInspection(guard, access, policy, Planned.of(changes), false), user, checked);
         return check.admitAll(check.keys(check::arrives));
     }
 
@@ -130,7 +140,7 @@ public final class CleanKeys {
     static void admit(Draft draft) {
         draft.policy
                 .map(ActivePolicy::policy)
-                .filter(policy -> policy.takesOnlyCleanKeys() && draft.authority != Authority.CHANGE)
+                .filter(policy -> policy.protectsNames() && draft.authority != Authority.CHANGE)
                 .map(policy -> admit(draft.named.guard(), draft.session, policy, Planned.of(List.of(draft.change))))
                 .ifPresent(draft.change::dependOn);
     }
@@ -144,7 +154,7 @@ public final class CleanKeys {
      * @return a test of whether the keys are still clean, for the transaction to run
      */
     static Predicate<StoreReader> admit(NameGuard guard, Session session, PolicyDocument policy, Planned planned) {
-        if (!policy.takesOnlyCleanKeys()) {
+        if (!policy.protectsNames()) {
             return tx -> true;
         }
         CleanKeys check = of(guard, session, policy, planned);
@@ -174,7 +184,7 @@ public final class CleanKeys {
 
     /** Refuses the profile {@code compat} if the policy demands clean keys, because no key is clean in that profile. */
     static void requireProfile(PolicyDocument policy, Profile profile) {
-        if (policy.takesOnlyCleanKeys() && profile == Profile.COMPAT) {
+        if (policy.protectsNames() && profile == Profile.COMPAT) {
             throw Fault.ACTION_PROHIBITED.because("the policy protects keys with approvals, but " + COMPAT);
         }
     }

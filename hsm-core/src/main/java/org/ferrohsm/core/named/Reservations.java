@@ -128,8 +128,7 @@ final class Reservations {
     /** Returns the subjects of the {@code LOST_ROW} key records that {@link #wasLost} looks up for this name. */
     Stream<byte[]> lostRows(String name) {
         return Stream.of(Cko.CKO_PRIVATE_KEY, Cko.CKO_SECRET_KEY)
-                .filter(objectClass -> policy.administersEverything()
-                        && policy.protects(new KeyFacts(policy.tags(), objectClass, name)))
+                .filter(objectClass -> policy.protects(new KeyFacts(policy.tags(), objectClass, name)))
                 .flatMap(objectClass -> KeyRecords.lostRows(finder.keys(), objectClass, name).stream());
     }
 

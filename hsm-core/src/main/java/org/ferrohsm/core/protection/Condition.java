@@ -18,7 +18,6 @@ public enum Condition {
     PRIVATE_FILES(
             "No other account has access to the SQLite store or the key of a `file` seal, and no credential, token or PIN of a seal is world-readable.",
             "Give the files the mode 600."),
-    NODES("No node of release 1.1.0 or earlier is connected to the store.", "Upgrade that node, or stop it."),
     ANCHOR(
             "The audit log has an anchor on another machine that keeps its checkpoints.",
             "Add a git server, a bucket or a witness to `audit.anchors`, and restart the daemon."),
@@ -35,14 +34,14 @@ public enum Condition {
             "The token's profile is `default` or `strict`.",
             "Create a token with the profile `default` or `strict`, and generate a new key in it."),
     VERSION(
-            "The policy has version 2 or 3 of the format, so FerroHSM notices if a database row is rolled back.",
-            "Run `ferrohsm policy upgrade`."),
+            "The policy has version 2 or 3 of the format. A quorum that replaces version 1 also reviews the token's PINs and credentials.",
+            "Run `ferrohsm policy upgrade`, and apply the new policy. Its approvers check the PINs and credentials that the request lists."),
     ADMINISTRATION(
             "Every administrative operation except a backup needs the approval of the `administration` quorum.",
-            "Remove the operation from the `except` of the policy's `administration`. If the policy has version 1, run `ferrohsm policy upgrade`."),
+            "Remove the operation from the `except` of the policy's `administration`."),
     CERTIFICATE(
             "Replacing or destroying the key's certificate needs approval.",
-            "Remove `certificate` from the `except` of the policy's `administration`. If the policy has version 1, run `ferrohsm policy upgrade`."),
+            "Remove `certificate` from the `except` of the policy's `administration`."),
     OWNER_PINS(
             "No owner of a client has a PIN that somebody else has chosen.",
             "Have the owner run `ferrohsm user request`, and then have the SO run `ferrohsm user add --replace --request`."),

@@ -26,7 +26,6 @@ import org.ferrohsm.platform.Access;
  * @param files the store, and the keys of its file seals
  * @param secrets those of other seals, which a platform may hand to the daemon through its group
  * @param anchors when the log was last compared with each anchor that is on another machine
- * @param olderNodes those that do not lock protected keys (ADR 108)
  */
 public record Deployment(
         String account,
@@ -38,7 +37,7 @@ public record Deployment(
         List<Path> secrets,
         Optional<Path> verificationKey,
         Map<String, Optional<Instant>> anchors,
-        List<String> olderNodes,
+
         Instant now) {
     private static final String ROOT = "uid:0";
     private static final Duration COMPARED_WITHIN = Duration.ofDays(3);
@@ -58,10 +57,7 @@ public record Deployment(
         secrets.stream()
                 .filter(Deployment::isPublic)
                 .forEach(file -> exposure(file).ifPresent(failures::add));
-        if (!olderNodes.isEmpty()) {
-            failures.add(Condition.NODES.fails("release 1.1.0 or earlier runs on " + Failure.some(olderNodes)
-                    + ", and lets a key compute, and its attributes change, before the request is approved"));
-        }
+
         anchor().ifPresent(failures::add);
         verificationKey.ifPresent(file -> failures.add(Condition.VERIFICATION_KEY.fails(
                 "the audit log's verification key is still on this machine, and whoever reads it can forge records",

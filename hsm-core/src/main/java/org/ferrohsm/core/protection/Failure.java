@@ -9,7 +9,6 @@ import org.ferrohsm.core.admin.ProtectionOperations.Gap;
 
 /** One way in which a condition does not hold, and what mends it. */
 record Failure(Condition condition, String problem, String remedy) {
-    static final String UPGRADE = "run `ferrohsm policy upgrade`";
 
     private static final int MOST_NAMES = 3;
 

@@ -58,8 +58,7 @@ record KeyTraits(MatchingRules rules, List<Failure> failures, boolean isHeld, bo
         } else if (!PolicyFailures.guardedUses(rules).isEmpty()) {
             origin(attributes).ifPresent(failures::add);
         }
-        if (policy.administersEverything()
-                && rules.terms(GovernedOperation.SIGN).isPresent()) {
+        if (rules.terms(GovernedOperation.SIGN).isPresent()) {
             formats(session, policy, key).ifPresent(failures::add);
         }
         if (!isClean.test(key)) {

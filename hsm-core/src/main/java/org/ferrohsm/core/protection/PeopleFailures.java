@@ -34,11 +34,8 @@ final class PeopleFailures {
     /** What holds for all keys. */
     List<Failure> ofToken() {
         List<Failure> failures = new ArrayList<>(spare(active.policy().administration()));
-        // Under version 1, the policy's own failures say this of everybody.
-        if (active.policy().administersEverything()) {
-            owners().ifPresent(failures::add);
-            credentials().ifPresent(failures::add);
-        }
+        owners().ifPresent(failures::add);
+        credentials().ifPresent(failures::add);
         return failures;
     }
 

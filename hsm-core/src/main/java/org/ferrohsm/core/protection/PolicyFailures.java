@@ -68,43 +68,14 @@ public final class PolicyFailures {
     /** What holds for all keys. */
     static List<Failure> of(PolicyDocument policy) {
         List<Failure> failures = new ArrayList<>();
-        if (!policy.administersEverything()) {
+        if (policy.isOutdated()) {
             failures.add(
                     Condition.VERSION.fails(
-                            "under version 1 of the policy, whoever can write to the store can roll back a PIN, client or credential unnoticed"));
-            failures.add(Condition.OWNER_PINS.fails(
-                    "under version 1 of the policy, the SO chooses other people's PINs, and can log in as them",
-                    Failure.UPGRADE));
+                            "the policy has format 1, under which a PIN or a login could be rolled back unnoticed before the store was migrated"));
         }
-        if (!policy.administersEverything() && signsUnderQuorum(policy)) {
-            failures.add(Condition.FORMAT.fails(
-                    "under version 1 of the policy, an approval for one signature format can be misused to get a signature in another",
-                    Failure.UPGRADE));
-        }
-        List<GovernedOperation> others = new ArrayList<>();
-        for (GovernedOperation act : GovernedOperation.values()) {
-            if (!act.isOptionalAdministration()
-                    || act == GovernedOperation.BACKUP
-                    || policy.administered().contains(act)) {
-                continue;
-            }
-            if (policy.administersEverything() || WITHOUT_QUORUM.containsKey(act)) {
-                failures.add(unadministered(policy, act));
-            } else {
-                others.add(act);
-            }
-        }
-        if (!others.isEmpty()) {
-            failures.add(Condition.ADMINISTRATION.fails(
-                    "under version 1 of the policy, " + Failure.quoted(others) + " need no approval", Failure.UPGRADE));
-        }
+        policy.excepted().forEach(act -> failures.add(unadministered(policy, act)));
         failures.addAll(quorum("the administration", policy.administration()));
         return failures;
-    }
-
-    private static boolean signsUnderQuorum(PolicyDocument policy) {
-        return MatchingRules.underQuorum(policy).stream()
-                .anyMatch(rules -> rules.underQuorum().contains(GovernedOperation.SIGN));
     }
 
     private static Failure unadministered(PolicyDocument policy, GovernedOperation act) {
@@ -114,12 +85,7 @@ public final class PolicyFailures {
             default -> Condition.ADMINISTRATION;
         };
         String problem = WITHOUT_QUORUM.getOrDefault(act, "\"" + act + "\" needs no approval");
-        if (policy.administersEverything()) {
-            return condition.fails(problem, policy.howToAdminister(act));
-        }
-        return condition.fails(
-                problem,
-                Failure.UPGRADE + (condition == Condition.ADMINISTRATION ? ", or " + policy.howToAdminister(act) : ""));
+        return condition.fails(problem, policy.howToAdminister(act));
     }
 
     /** The uses of a key that are meant to need approval. Without any, the policy only keeps the key. */

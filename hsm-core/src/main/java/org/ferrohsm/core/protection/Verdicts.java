@@ -77,7 +77,7 @@ final class Verdicts {
         }
         return new Report(
                 verdicts,
-                policy.administersEverything() && !deployment.isRehearsal(),
+                !deployment.isRehearsal(),
                 deployment.isRehearsal(),
                 unverifiable(groups.keySet())
                         + survey.flatMap(this::freeKeys)

@@ -145,11 +145,9 @@ final class FormatGuard {
 
     private KeyFormats of(Session session, ActivePolicy activePolicy, HsmObject key) {
         PolicyDocument policy = activePolicy.policy();
-        if (!policy.administersEverything() && !policy.protectsNames()) {
-            return KeyFormats.ANY;
-        }
+
         KeyFacts facts = GovernedAction.facts(key);
-        if (policy.administersEverything() && policy.protects(facts)) {
+        if (policy.protects(facts)) {
             return KeyFormats.of(policy, facts, () -> isCertified(session, key, OpenPgpEntry::exists));
         }
         // One bare signature of a primary key can bind a subkey that needs no votes.

@@ -85,11 +85,19 @@ public final class GovernanceService {
      */
     public PolicyDocument check(byte[] text) {
         PolicyDocument policy = PolicyReader.read(text);
+
         Set<String> unknown = new TreeSet<>(policy.mechanisms());
         mechanisms.types().forEach(type -> unknown.remove(Ckm.name(type)));
         if (!unknown.isEmpty()) {
             throw Fault.ARGUMENTS_BAD.because("this token has no " + String.join(", ", unknown));
         }
+        return policy;
+    }
+
+    /** Like {@link #check}, for a policy that is to be put in force. That excludes an outdated one, which a token can only keep. */
+    public PolicyDocument checkNew(byte[] text) {
+        PolicyDocument policy = check(text);
+        policy.requireCurrent();
         return policy;
     }
 
@@ -103,7 +111,7 @@ public final class GovernanceService {
         requirePolicyProposer(session);
         keys.admit(
                 session,
-                check(text),
+                checkNew(text),
                 stillClean -> administration.apply(
                         session.access().token(), Gate.requester(session), text, modules, clients, stillClean));
     }
@@ -114,14 +122,14 @@ public final class GovernanceService {
         Caller caller = session.application().caller();
         if (!caller.isOwner() && activePolicy(session.access().token()).isEmpty() && !officersApplyFirst()) {
             caller.requireOwner("give a token its first policy"
-                    + (officersApplyFirst.isEmpty() ? " once another has one of version 2" : "")
+                    + (officersApplyFirst.isEmpty() ? " once another has one" : "")
                     + " (daemon.officers.first-policy)");
         }
     }
 
     /** Whether an officer can give a token its first policy now. */
     public boolean officersApplyFirst() {
-        return officersApplyFirst.orElseGet(() -> !administration.anyAdministersEverything());
+        return officersApplyFirst.orElseGet(() -> !administration.hasAnyPolicy());
     }
 
     /** See {@link org.ferrohsm.core.governance.Modules#check}; for the SO. */

@@ -78,7 +78,7 @@ public final class LockedParts {
      */
     public static AuditAction destructionOf(Session session, @Nullable ActivePolicy active, HsmObject object) {
         boolean isAdministered = active != null
-                && active.policy().takesOnlyCleanKeys()
+                && active.policy().protectsNames()
                 && active.policy().leavesOpen(GovernedOperation.DESTROY, GovernedAction.facts(object))
                 && (isPrimaryKey(session, object)
                         || privateKeyOf(session, active, object)

@@ -18,7 +18,7 @@ import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.jspecify.annotations.Nullable;
 
-/** The approvals for what the SO says of keys: trust, and templates. Only a policy of format 2 asks for them. */
+/** The approvals for what the SO says of keys: trust, and templates. */
 record OfficerApprovals(Gate gate) {
     private static final int LONGEST_DESCRIPTION = 1000;
 

@@ -144,7 +144,7 @@ public final class PinApprovals {
     }
 
     private boolean keepsPinsPersonal(Session session) {
-        return policy(session).filter(PolicyDocument::administersEverything).isPresent();
+        return policy(session).isPresent();
     }
 
     /** The policy in force, if it administers PINs. */

@@ -338,8 +338,7 @@ final class PolicyEnforcer {
 
     /** What approvers must know of initialising a token again, beyond the loss of its objects. */
     String remarkOnErasing(UUID token) {
-        ActivePolicy activePolicy = governance.activePolicy(token);
-        return activePolicy != null && activePolicy.policy().administersEverything()
+        return governance.activePolicy(token) != null
                 ? "; while it is empty, it then has no say in seals, backups and pruning"
                 : "";
     }

@@ -52,7 +52,7 @@ final class UseChanges {
 
     private UseChanges() {}
 
-    /** Empty if the uses, the dates and the CKA_ID stay. Version 1 of the policy asks for no more. */
+    /** Empty if the uses, the dates and the CKA_ID stay. */
     static Optional<String> ofUses(HsmObject before, HsmObject after) {
         return inWords(uses(before, after), before);
     }

@@ -45,7 +45,7 @@ record OpenPgpWriter(BatchSigning signing, OpenPgpStore store) {
         ARRIVAL,
         /** The same for a newer form of the stored certificate. It may revoke the key, so the key's state does not matter. */
         UPDATE(KeyState.RETIRED, KeyState.SUSPENDED, KeyState.COMPROMISED),
-        /** {@code --replace}: the administration. Version 1 of the policy leaves it to the signers, as release 1.0.0 did. */
+        /** {@code --replace}: the administration. */
         REPLACEMENT,
         /** Any other signature by the primary key: the administration. */
         AMENDMENT,
@@ -148,12 +148,7 @@ record OpenPgpWriter(BatchSigning signing, OpenPgpStore store) {
             return false;
         }
         boolean isVoted = policy.asksEachTime(GovernedOperation.SIGN, GovernedAction.facts(key));
-        if (!policy.administersEverything()) {
-            boolean isAlone = !hasSubkeys
-                    && members.stream()
-                            .allMatch(each -> Arrays.equals(OpenPgpStore.publicKey(each), OpenPgpStore.publicKey(key)));
-            return !((kind == Kind.ARRIVAL || kind == Kind.REPLACEMENT) && (isVoted || isAlone));
-        }
+
         return policy.administered().contains(GovernedOperation.CERTIFICATE) && !(kind == Kind.ARRIVAL && isVoted);
     }
 

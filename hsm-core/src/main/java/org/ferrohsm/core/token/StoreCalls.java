@@ -3,7 +3,6 @@
 package org.ferrohsm.core.token;
 
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.ferrohsm.core.fault.HsmException;
@@ -102,15 +101,6 @@ abstract class StoreCalls {
         try {
             store.discardOldRows();
             return store.remnants();
-        } catch (StoreException e) {
-            throw Transactions.fault(e);
-        }
-    }
-
-    /** See {@link TokenStore#olderNodes}. */
-    public List<String> olderNodes() {
-        try {
-            return store.olderNodes();
         } catch (StoreException e) {
             throw Transactions.fault(e);
         }

@@ -32,10 +32,10 @@ class ApplyFileTest {
     }
 
     @Test
-    void a_file_with_every_field_fits_the_schema_and_gives_the_text_of_version_1() throws IOException {
+    void a_file_with_every_field_fits_the_schema_and_gives_the_text_of_version_2() throws IOException {
         assertTrue(fitsSchema(Files.readString(WHOLE)));
         assertEquals(
-                Files.readString(Path.of("src/test/fuzz/change/first.json")),
+                Files.readString(Path.of("src/test/fuzz/change/second.json")),
                 new String(ApplyFuzzTest.changes(Files.readAllBytes(WHOLE)).get(0), StandardCharsets.UTF_8));
     }
 

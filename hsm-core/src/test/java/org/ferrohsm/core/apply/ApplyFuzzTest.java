@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ApplyFuzzTest {
     private static final Map<String, String> FILES = Map.of(
             "file:policy.json", """
-            {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+            {"ferrohsm-policy": 3, "version": 1, "default": "allow",
              "administration": {"approvals": [{"group": "admins", "count": 1}]},
              "rules": [{"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign"]}]}
             """,

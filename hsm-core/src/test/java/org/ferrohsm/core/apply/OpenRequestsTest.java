@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.apply;
 
+import static org.ferrohsm.core.fault.FaultAssertions.assertFault;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -19,10 +20,10 @@ import java.security.KeyFactory;
 import java.security.MessageDigest;
 import java.security.Signature;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.zip.GZIPInputStream;
 import org.ferrohsm.core.admin.Administration;
 import org.ferrohsm.core.admin.ChangeOperations.Attachment;
@@ -32,11 +33,18 @@ import org.ferrohsm.core.admin.ChangeOperations.Options;
 import org.ferrohsm.core.admin.ChangeOperations.Outcome;
 import org.ferrohsm.core.admin.ChangeOperations.Status;
 import org.ferrohsm.core.admin.local.LocalAdministration;
+import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.boot.TestTokens;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.call.Output;
+import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckf;
+import org.ferrohsm.core.ck.Ckm;
+import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Cku;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.approval.Assertion;
 import org.ferrohsm.core.governance.approval.Digests;
@@ -49,6 +57,7 @@ import org.ferrohsm.core.governance.change.PastChange;
 import org.ferrohsm.core.governance.change.RequestFile;
 import org.ferrohsm.core.governance.people.ApproverKey;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.core.governance.policy.PolicyUpgrade;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.text.Jwk;
@@ -125,7 +134,7 @@ class OpenRequestsTest {
     }
 
     @Test
-    void a_file_takes_the_token_over_and_the_passkey_still_completes_the_open_signature() throws Exception {
+    void a_file_takes_the_token_over_with_its_policy_of_format_1_and_the_passkey_still_votes() throws Exception {
         assertEquals(Status.UNCHANGED, apply("").status());
         String more = ", \"metrics\": {\"owners\": [\"ops\"], \"allow\": [\"monitor\"]}";
         assertEquals(Status.PENDING, apply(more).status());
@@ -137,28 +146,52 @@ class OpenRequestsTest {
         assertEquals(
                 "[ann] [+ client metrics: owners ops; allow monitor]", past.approvedBy() + " " + past.difference());
 
+        runtime.sessions().logout(session);
+        runtime.sessions().login(session, Cku.CKU_USER, TestTokens.pin("24681357"));
+        long key = runtime.objects()
+                .search(
+                        session,
+                        Template.builder()
+                                .put(Cka.CKA_CLASS, Cko.CKO_PRIVATE_KEY)
+                                .build())[0];
+        runtime.crypto().signInit(session, MechanismCall.of(Ckm.CKM_ECDSA_SHA256), key);
+        assertThrows(HsmException.class, () -> runtime.crypto().sign(session, new byte[1], Output.UNLIMITED));
         Request signature = open(GovernedOperation.SIGN);
+        vote(signature, Vote.cast(signature.digest(), Verdict.APPROVE, ann, 1));
         assertEquals(RequestState.APPROVED, vote(signature, byPasskey(signature)));
     }
 
     @Test
-    void the_open_request_for_a_policy_gains_its_text_and_keeps_its_file_of_version_1() throws IOException {
-        Request request = open(GovernedOperation.POLICY);
-        Supplier<RequestFile> file =
-                () -> new RequestFile(request, admin.governance().changeText(session.handle(), request.id()));
-        assertTrue(file.get().difference().get(0).text().contains("--file"));
-        byte[] policy = Files.readAllBytes(FILES.resolve("policy-2.json"));
-        assertEquals(
-                request.id(),
-                assertThrows(HsmException.class, () -> admin.governance().applyPolicy(session.handle(), policy))
-                        .request());
-        assertEquals(
-                "~ rule release: approvals 2 → 1 of release",
-                file.get().difference().get(1).toString());
-        assertEquals(
-                Files.readString(FILES.resolve("policy.request")),
-                file.get().withoutText().write());
+    void the_migration_closes_both_requests_and_the_file_of_one_is_still_read() throws IOException {
+        List<String> file = Files.readAllLines(FILES.resolve("policy.request"));
+        Request exported =
+                RequestFile.decode(1, Base64.getDecoder().decode(file.get(1))).request();
 
+        assertEquals(List.of(), admin.governance().requests(session.handle()));
+        RequestRecord closed = RequestRecord.decode(
+                admin.governance().request(session.handle(), exported.id()).orElseThrow());
+        assertEquals(RequestState.SUPERSEDED, closed.state());
+        assertArrayEquals(exported.digest(), closed.request().digest());
+        assertArrayEquals(
+                Files.readAllBytes(FILES.resolve("policy-1.json")),
+                admin.governance().policy(session.handle()).orElseThrow().text());
+    }
+
+    @Test
+    void those_who_approve_a_current_policy_review_the_logins() throws IOException {
+        byte[] old = Files.readAllBytes(FILES.resolve("policy-2.json"));
+        assertFault(Fault.ARGUMENTS_BAD, () -> admin.governance().applyPolicy(session.handle(), old), "policy upgrade");
+        byte[] policy = PolicyUpgrade.of(old, 1).text();
+
+        assertThrows(HsmException.class, () -> admin.governance().applyPolicy(session.handle(), policy));
+
+        Request request = open(GovernedOperation.POLICY);
+        String description = String.valueOf(request.description());
+        assertTrue(
+                description.contains("approving CONFIRMS")
+                        && description.contains("a PIN of the SO")
+                        && description.contains("a PIN of the user"),
+                description);
         vote(request, Vote.cast(request.digest(), Verdict.APPROVE, ann, 1));
         admin.governance().applyPolicy(session.handle(), policy);
         assertArrayEquals(

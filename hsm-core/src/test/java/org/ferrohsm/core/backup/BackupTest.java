@@ -56,7 +56,7 @@ class BackupTest {
                             .replace("\"version\": 1", "\"version\": 2")
                             .replace(
                                     "\"count\": 1}]},\n \"rules\"",
-                                    "\"count\": 1}], \"operations\": [\"backup\"]},\n \"rules\""),
+                                    "\"count\": 1}], \"backups\": \"approve\"},\n \"rules\""),
                     governed.olga);
             UUID request = refused(() -> backUp(governed.fixture, backup));
             assertFalse(Files.exists(backup));

@@ -269,7 +269,7 @@ final class Node {
         if (policies++ == 0) {
             hsm.governance().enroll(so, OFFICER.approver(), ANN.approver(), BOB.approver());
         }
-        byte[] policy = ("{\"ferrohsm-policy\": " + (rule.contains("same-signature") ? 3 : 1) + ", \"version\": "
+        byte[] policy = ("{\"ferrohsm-policy\": 3, \"version\": "
                         + policies
                         + ", \"default\": \"allow\", \"administration\": {\"approvals\": [{\"group\": \"officers\", \"count\": 1}]},"
                         + " \"rules\": [{\"name\": \"release\", \"keys\": {\"tags\": [\"release\"]}, \"operations\": [\"sign\"]"

@@ -25,7 +25,6 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fixture.GovernedToken;
-import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.RequestWording;
@@ -114,7 +113,7 @@ class AbleQuorumTest {
     }
 
     @Test
-    void programs_of_earlier_releases_get_the_requests_that_they_can_read() {
+    void requests_in_two_parts_are_listed_with_the_others() {
         Session user = user();
         long key = governed.key(user, "release", "release");
         UUID inTwoParts = refused(recovery(user));
@@ -123,8 +122,7 @@ class AbleQuorumTest {
                 .operations()
                 .governance();
 
-        assertEquals(Set.of(usual), ids(wire.requests(user.handle())));
-        assertEquals(Set.of(inTwoParts, usual), ids(wire.requestsUpTo(user.handle(), Request.NEWEST_VERSION)));
+        assertEquals(Set.of(inTwoParts, usual), ids(wire.requests(user.handle())));
     }
 
     private static Set<UUID> ids(List<byte[]> records) {
@@ -178,7 +176,7 @@ class AbleQuorumTest {
     void a_request_that_nobody_can_complete_is_refused_with_the_reason() {
         governed.apply(
                 officer,
-                GovernedToken.next(2)
+                GovernedToken.NEXT
                         .replace("\"count\": 2}]", "\"count\": 4}]")
                         .replace("\"rules\": [", WITH_SECOND_RULE),
                 governed.olga);
@@ -191,7 +189,7 @@ class AbleQuorumTest {
 
     @Test
     void approvers_read_that_a_policy_frees_keys() {
-        String policy = GovernedToken.next(2).replace("\"sign\", \"destroy\"", "\"destroy\"");
+        String policy = GovernedToken.NEXT.replace("\"sign\", \"destroy\"", "\"destroy\"");
 
         assertEquals(
                 "put version 2 of the policy in force; it allows `sign` WITHOUT approval for keys with the tag \"release\", unless another rule selects them",
@@ -202,7 +200,7 @@ class AbleQuorumTest {
     void approvers_read_that_too_few_people_stay_for_two_rules_together() {
         governed.apply(
                 officer,
-                GovernedToken.next(2)
+                GovernedToken.NEXT
                         .replace("\"count\": 2}]", "\"count\": 3}]")
                         .replace("\"rules\": [", WITH_SECOND_RULE),
                 governed.olga);

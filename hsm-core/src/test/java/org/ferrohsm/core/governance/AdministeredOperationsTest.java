@@ -60,7 +60,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Under version 2 of the policy, every administrative operation is governed, or is listed as free with its reason. */
 class AdministeredOperationsTest {
     private static final String GOVERNED = "governed ";
-    private static final String POLICY = GovernedToken.next(2);
+    private static final String POLICY = GovernedToken.NEXT;
 
     @TempDir
     Path folder;
@@ -161,12 +161,15 @@ class AdministeredOperationsTest {
     }
 
     @Test
-    void a_token_never_goes_back_to_version_1() {
+    void a_token_takes_no_policy_of_format_1() {
         try (GovernedToken governed = new GovernedToken(folder)) {
             Session officer = governed.officer();
-            governed.apply(officer, POLICY, governed.olga);
-            byte[] back = bytes(GovernedToken.next(1).replace("\"version\": 2", "\"version\": 3"));
-            assertFault(Fault.ARGUMENTS_BAD, () -> governed.governance().apply(officer, back));
+            byte[] old = bytes(POLICY.replace("\"ferrohsm-policy\": 3", "\"ferrohsm-policy\": 1"));
+            assertFault(Fault.ARGUMENTS_BAD, () -> governed.governance().apply(officer, old), "policy upgrade");
+            Session other = governed.fixture.open(governed.fixture.newToken("new"));
+            governed.fixture.hsm.sessions().login(other, Cku.CKU_SO, HsmFixture.pin(HsmFixture.SO_PIN));
+            governed.governance().enroll(other, governed.olga.approver());
+            assertFault(Fault.ARGUMENTS_BAD, () -> governed.governance().apply(other, old), "policy upgrade");
         }
     }
 
@@ -178,7 +181,7 @@ class AdministeredOperationsTest {
             Runnable erase = () -> hsm.slots()
                     .initToken(owner, governed.slot, HsmFixture.pin(HsmFixture.SO_PIN), "erased", Profile.DEFAULT);
             Runnable backUp = () -> hsm.backups().create(owner, folder.resolve("backup"), (done, total) -> {});
-            erase.run();
+            governed.administered(erase);
             Session officer = governed.officer();
             governed.apply(
                     officer,
@@ -196,8 +199,8 @@ class AdministeredOperationsTest {
     }
 
     @Test
-    void officers_apply_a_first_policy_only_while_no_token_has_version_2_unless_the_setting_says_so() {
-        try (GovernedToken governed = new GovernedToken(folder)) {
+    void officers_apply_a_first_policy_only_while_no_token_has_one_unless_the_setting_says_so() {
+        try (GovernedToken governed = new GovernedToken(new HsmFixture(folder), "", officer -> {})) {
             long slot = governed.fixture.newToken("second");
             proposeAsOfficer(governed.fixture.hsm, slot);
             governed.apply(governed.officer(), POLICY, governed.olga);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ClockStepsTest {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": 2, "default": "allow",
+            {"ferrohsm-policy": 3, "version": 2, "default": "allow",
              "administration": {"approvals": [{"group": "officers", "count": 1}]},
              "rules": [
               {"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign"],

@@ -46,7 +46,7 @@ class CrowdedTokenTest {
     private static final String STORE = System.getProperty("ferrohsm.crowd.store", "memory:");
 
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": 2, "default": "allow",
+            {"ferrohsm-policy": 3, "version": 2, "default": "allow",
              "administration": {"approvals": [{"group": "officers", "count": 1}]},
              "rules": [
               {"name": "limited", "keys": {"tags": ["limited"]}, "operations": ["sign"],

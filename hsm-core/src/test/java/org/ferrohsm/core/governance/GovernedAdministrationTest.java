@@ -23,9 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class GovernedAdministrationTest {
-    private static final String POLICY = GovernedToken.POLICY
-            .replace("\"version\": 1", "\"version\": 2")
-            .replace("\"administration\": {", "\"administration\": {\"operations\": [\"pin\", \"initialise\"], ");
 
     @TempDir
     Path folder;
@@ -44,15 +41,8 @@ class GovernedAdministrationTest {
         governed.close();
     }
 
-    private void govern() {
-        Session officer = governed.officer();
-        governed.apply(officer, POLICY, governed.olga);
-        sessions.close(officer);
-    }
-
     @Test
     void a_pin_changes_with_approval_once() {
-        govern();
         Session session = governed.user();
         UUID request = refused(() -> setPin(session, HsmFixture.PIN, "user-5678"));
         assertFault(Fault.PIN_INCORRECT, () -> setPin(session, "user-9999", "user-5678"));
@@ -65,7 +55,6 @@ class GovernedAdministrationTest {
 
     @Test
     void the_so_sets_the_users_pin_with_approval_only() {
-        govern();
         Session officer = governed.officer();
         UUID request = refused(() -> sessions.initPin(officer, HsmFixture.pin("user-5678")));
         assertNotEquals(request, refused(() -> setPin(officer, HsmFixture.SO_PIN, "so-5678")));
@@ -77,13 +66,12 @@ class GovernedAdministrationTest {
 
     @Test
     void a_token_is_initialised_anew_with_approval_of_that_profile_only() {
-        govern();
         Session session = governed.user();
         governed.key(session, "signing", "release");
         sessions.close(session);
         UUID request = refused(() -> initialise(Profile.STRICT));
         governed.approve(request, governed.olga);
-        assertNotEquals(request, refused(() -> initialise(Profile.COMPAT)));
+        assertNotEquals(request, refused(() -> initialise(Profile.DEFAULT)));
         assertEquals(2, keys());
         initialise(Profile.STRICT);
         Session officer = governed.officer();
@@ -94,7 +82,10 @@ class GovernedAdministrationTest {
     }
 
     @Test
-    void a_policy_that_does_not_name_them_leaves_pins_and_initialisation_free() {
+    void a_policy_that_excepts_them_leaves_pins_and_initialisation_free() {
+        Session officer = governed.officer();
+        governed.apply(officer, GovernedToken.excepting(GovernedToken.NEXT, "pin", "initialise"), governed.olga);
+        sessions.close(officer);
         Session session = governed.user();
         setPin(session, HsmFixture.PIN, "user-5678");
         sessions.close(session);
@@ -106,9 +97,9 @@ class GovernedAdministrationTest {
         assertFault(
                 Fault.ARGUMENTS_BAD,
                 () -> governed.governance()
-                        .check(POLICY.replace("\"initialise\"", "\"sign\"")
+                        .check(GovernedToken.excepting(GovernedToken.NEXT, "sign")
                                 .getBytes(java.nio.charset.StandardCharsets.UTF_8)),
-                "cannot govern");
+                "cannot name");
     }
 
     private void setPin(Session session, String before, String after) {

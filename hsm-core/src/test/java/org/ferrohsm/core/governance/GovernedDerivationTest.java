@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What people approve who let a key take part in a derivation whose base key is another. */
 class GovernedDerivationTest {
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": 2, "default": "allow",
+            {"ferrohsm-policy": 3, "version": 2, "default": "allow",
              "administration": {"approvals": [{"group": "officers", "count": 1}]},
              "rules": [
               {"name": "vault", "keys": {"tags": ["vault"]}, "operations": ["derive"],

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class GovernedKeysTest {
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": 2, "default": "allow",
+            {"ferrohsm-policy": 3, "version": 2, "default": "allow",
              "administration": {"approvals": [{"group": "officers", "count": 1}]},
              "rules": [
               {"name": "vault", "keys": {"tags": ["vault"]}, "operations": ["encrypt", "derive", "unwrap", "export"],

@@ -102,7 +102,7 @@ class GovernedModulesTest {
 
     private void enact(String rules, byte[]... modules) {
         byte[] text = """
-                {"ferrohsm-policy": 1, "version": %d, "default": "allow",
+                {"ferrohsm-policy": 3, "version": %d, "default": "allow",
                  "administration": {"approvals": [{"group": "officers", "count": 1}]}, "rules": [%s]}""".formatted(++version, rules).getBytes(UTF_8);
         ModuleCode[] code =
                 Stream.of(modules).map(each -> ModuleCode.of("it", each)).toArray(ModuleCode[]::new);

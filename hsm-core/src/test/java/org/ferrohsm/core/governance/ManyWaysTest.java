@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A rule holds for what is begun early, often or by another function as it does for one call after the other. */
 class ManyWaysTest {
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": 2, "default": "allow",
+            {"ferrohsm-policy": 3, "version": 2, "default": "allow",
              "administration": {"approvals": [{"group": "officers", "count": 1}]},
              "rules": [
               {"name": "slow", "keys": {"tags": ["slow"]}, "operations": ["sign"], "total": 2},

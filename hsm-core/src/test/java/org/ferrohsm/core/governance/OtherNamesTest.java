@@ -46,7 +46,7 @@ class OtherNamesTest {
     private static final byte[] BLOCK = new byte[16];
 
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": 2, "default": "%s",
+            {"ferrohsm-policy": 3, "version": 2, "default": "%s",
              "administration": {"approvals": [{"group": "officers", "count": 1}]},
              "rules": [
               {"name": "payroll", "keys": {"tags": ["payroll"]}, "operations": ["decrypt"],

@@ -51,7 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TimeResetTest {
     private static final Duration YEAR = Duration.ofDays(365);
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": 2, "default": "allow",
+            {"ferrohsm-policy": 3, "version": 2, "default": "allow",
              "administration": {"approvals": [{"group": "officers", "count": 1}]},
              "lifecycle": [{"trash": "P30D"}],
              "rules": [

@@ -61,7 +61,7 @@ class ReserveTest {
         try (GovernedToken governed = new GovernedToken(folder, settings)) {
             HsmFixture fixture = governed.fixture;
             Session officer = governed.officer();
-            governed.apply(officer, GovernedToken.next(2), governed.olga);
+            governed.apply(officer, GovernedToken.NEXT, governed.olga);
             fixture.hsm.sessions().close(officer);
             StoreOperations store = new LocalAdministration(fixture.hsm, fixture.application)
                     .operations()

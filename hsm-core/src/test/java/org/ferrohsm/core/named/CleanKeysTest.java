@@ -15,11 +15,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.ferrohsm.core.admin.KeyOperations.Transition;
 import org.ferrohsm.core.admin.NamedChange;
 import org.ferrohsm.core.admin.NamedChange.Target;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.boot.MigratedPolicy;
 import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Cka;
@@ -42,12 +44,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A rule of version 2 takes only clean keys, by whatever way they come. */
+/** A rule with approvals takes only clean keys, by whatever way they come. */
 class CleanKeysTest {
-    private static final String POLICY = GovernedToken.next(2).replace("\"rules\": [", """
+    private static final String POLICY = GovernedToken.NEXT.replace("\"rules\": [", """
             "rules": [{"name": "named", "keys": {"labels": ["prod-*"]}, "operations": ["sign"],
                        "approvals": [{"group": "release", "count": 2}]},
             """);
+
+    private static final String FIRST_FORMAT =
+            GovernedToken.POLICY.replace("\"ferrohsm-policy\": 3", "\"ferrohsm-policy\": 1");
 
     @TempDir
     Path folder;
@@ -74,8 +79,7 @@ class CleanKeysTest {
 
     @Test
     void a_policy_is_refused_before_the_vote_until_the_copy_of_a_protected_key_is_gone() {
-        long copy = copy(governed.key(user, "release", ""), "spare");
-        approved(() -> tag("release"));
+        long copy = migrateWithCopy();
         assertEquals(List.of("release"), List.copyOf(objections().keySet()));
         assertEquals(
                 objections().get("release"),
@@ -92,8 +96,7 @@ class CleanKeysTest {
         String policy = POLICY.replace("\"rules\": [", """
                 "rules": [{"name": "framed", "keys": {"labels": ["release"]}, "operations": ["sign"], "formats": ["x509"]},
                 """);
-        copy(governed.key(user, "release", ""), "spare");
-        approved(() -> tag("release"));
+        migrateWithCopy();
         approved(() -> tag("spare"));
         assertUnclean("rule \"framed\"", () -> governed.governance().apply(officer, bytes(policy)));
         approved(this::applyPolicy);
@@ -189,8 +192,7 @@ class CleanKeysTest {
 
     @Test
     void a_key_in_the_archive_is_checked_when_it_comes_back() {
-        long copy = copy(governed.key(user, "release", ""), "spare");
-        approved(() -> tag("release"));
+        long copy = migrateWithCopy();
         approved(() -> move(Transition.RETIRE));
         approved(() -> move(Transition.ARCHIVE));
         approved(this::applyPolicy);
@@ -214,6 +216,28 @@ class CleanKeysTest {
                                 HsmFixture.pin(HsmFixture.SO_PIN),
                                 "governed",
                                 Profile.COMPAT));
+    }
+
+    @Test
+    void a_migrated_compat_token_can_replace_its_policy() {
+        long slot = governed.fixture.newToken("old", Profile.COMPAT);
+        Session compat = governed.fixture.open(slot);
+        hsm.sessions().login(compat, Cku.CKU_SO, HsmFixture.pin(HsmFixture.SO_PIN));
+        Stream.of(governed.alice, governed.bob, governed.olga)
+                .forEach(voter -> governed.governance().enroll(compat, voter.approver()));
+        MigratedPolicy.put(hsm, slot, FIRST_FORMAT);
+
+        GovernedToken.refused(() -> governed.governance().apply(compat, bytes(POLICY)));
+    }
+
+    /** Leaves a protected key and a copy without its tags, as a migration can. Returns the copy. */
+    private long migrateWithCopy() {
+        MigratedPolicy.put(hsm, governed.slot, FIRST_FORMAT.replaceAll("(?s)\"rules\".*", """
+                "rules": [{"name": "known", "keys": {"tags": ["release"]}, "operations": ["sign"]}]}"""));
+        long copy = copy(governed.key(user, "release", ""), "spare");
+        approved(() -> tag("release"));
+        MigratedPolicy.put(hsm, governed.slot, FIRST_FORMAT);
+        return copy;
     }
 
     private Map<String, List<String>> objections() {

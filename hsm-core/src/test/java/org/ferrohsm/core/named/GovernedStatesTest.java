@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.verify.AuditEvidence;
 import org.ferrohsm.core.admin.KeyOperations.JobKind;
@@ -23,6 +24,7 @@ import org.ferrohsm.core.admin.KeyOperations.JobOrder;
 import org.ferrohsm.core.admin.KeyOperations.Transition;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.HsmAudit;
+import org.ferrohsm.core.boot.MigratedPolicy;
 import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Cka;
@@ -122,10 +124,12 @@ class GovernedStatesTest {
     @Test
     void a_suspended_key_decrypts_once_with_both_quorums_and_no_earlier_approval() {
         long key = key("recovered", "release");
-        long copy = governed.fixture
+        LongSupplier copying = () -> governed.fixture
                 .hsm
                 .objects()
                 .copy(user.session(), key, stored("recovered-copy").build());
+        governed.approve(GovernedToken.refused(copying::getAsLong), governed.olga);
+        long copy = copying.getAsLong();
         long twin = user.aes(stored("ordinary"));
         byte[] data = user.encrypt(twin);
         Runnable decrypt = () -> {
@@ -199,6 +203,15 @@ class GovernedStatesTest {
 
     @Test
     void a_job_cannot_be_made_to_retire_a_key_through_another_with_the_same_value() {
+        // Only a migrated token can have such keys.
+        String policy = GovernedToken.POLICY.replace("\"version\": 1", LIFECYCLE);
+        MigratedPolicy.put(
+                governed.fixture.hsm,
+                governed.slot,
+                policy.replace(
+                                "[\"release\"]}, \"operations\": [\"sign\", \"destroy\", \"decrypt\"]",
+                                "[\"other\"]}, \"operations\": [\"sign\"]")
+                        .replace("\"tags\": [\"slow\"]", "\"tags\": [\"release\"]"));
         long[] keys = Stream.of("release", "auto")
                 .mapToLong(tag -> governed.fixture
                         .hsm
@@ -213,6 +226,8 @@ class GovernedStatesTest {
                                         .put(PolicyTags.ATTRIBUTE, tag)
                                         .build()))
                 .toArray();
+        MigratedPolicy.put(governed.fixture.hsm, governed.slot, policy);
+
         assertEquals(
                 1,
                 user.run(new JobOrder(JobKind.ROTATE, "twin-*", Optional.empty()))

@@ -52,7 +52,7 @@ class ProtectedChangesTest {
         governed = new GovernedToken(folder);
         hsm = governed.fixture.hsm;
         Session officer = governed.officer();
-        governed.apply(officer, GovernedToken.next(2), governed.olga);
+        governed.apply(officer, GovernedToken.NEXT, governed.olga);
         hsm.sessions().close(officer);
         user = governed.user();
         key = governed.key(user, "production", "release");

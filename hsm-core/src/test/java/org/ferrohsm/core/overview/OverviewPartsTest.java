@@ -33,7 +33,7 @@ class OverviewPartsTest {
     @Test
     void somebody_who_must_sit_for_one_group_is_not_spare_in_another() {
         byte[] text = """
-                {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+                {"ferrohsm-policy": 3, "version": 1, "default": "allow",
                  "administration": {"approvals": [{"group": "legal", "count": 1}, {"group": "ops", "count": 1}]}}
                 """.getBytes(StandardCharsets.UTF_8);
         People people = People.NOBODY.plus(approver("ann", "legal", "ops")).plus(approver("bob", "ops", "idle"));

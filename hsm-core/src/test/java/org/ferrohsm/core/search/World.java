@@ -37,8 +37,8 @@ final class World implements AutoCloseable {
             Ckm.CKM_RSA_PKCS_OAEP, new OaepParameters(Ckm.CKM_SHA256, Ckg.CKG_MGF1_SHA256, 1, new byte[0]));
 
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": 1, "default": "allow",
-             "administration": {"approvals": [{"group": "officers", "count": 1}]},
+            {"ferrohsm-policy": 3, "version": 1, "default": "allow",
+             "administration": {"approvals": [{"group": "officers", "count": 1}], "except": ["trust", "template"]},
              "rules": [
               {"name": "unsigned", "keys": {"tags": ["unsigned"]}, "operations": ["sign"], "effect": "deny"},
               {"name": "closed", "keys": {"tags": ["closed"]}, "operations": ["decrypt"], "effect": "deny"}]}

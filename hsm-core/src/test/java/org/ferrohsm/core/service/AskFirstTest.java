@@ -73,8 +73,7 @@ class AskFirstTest {
         Session officer = governed.officer();
         governed.apply(
                 officer,
-                GovernedToken.next(2)
-                        .replace("\"sign\", \"destroy\", \"decrypt\"", "\"verify\", \"unwrap\", \"decrypt\""),
+                GovernedToken.NEXT.replace("\"sign\", \"destroy\", \"decrypt\"", "\"verify\", \"unwrap\", \"decrypt\""),
                 governed.olga);
         hsm.sessions().close(officer);
         user = governed.user();

@@ -20,12 +20,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.ferrohsm.core.admin.Administration;
+import org.ferrohsm.core.admin.CallTerms;
 import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.Derivation;
+import org.ferrohsm.core.admin.KeyAction;
 import org.ferrohsm.core.admin.KeyOrder;
-import org.ferrohsm.core.admin.ServiceOperations;
-import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
+import org.ferrohsm.core.admin.KeyRequest;
 import org.ferrohsm.core.admin.local.LocalAdministration;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
@@ -247,12 +248,12 @@ class IndicatorTest {
             admin.service().createKeyWith(credential, derived("old"));
         }
         try (HsmFixture after = withJar(folder, JAR)) {
-            ServiceOperations service = new LocalAdministration(after.hsm, after.application)
-                    .operations()
-                    .service();
-            KeyCall use = KeyCall.of(Right.ENCRYPT, "old", 0, new byte[1], new byte[0]);
-            assertFault(Fault.MECHANISM_INVALID, () -> service.perform(credential, use, false, ""));
-            assertFault(Fault.MECHANISM_INVALID, () -> service.createKeyWith(credential, derived("new")));
+            Administration admin = new LocalAdministration(after.hsm, after.application).operations();
+            KeyRequest use = KeyRequest.of("old", new KeyAction.Encrypt(new byte[1], new byte[0], false));
+            assertFault(
+                    Fault.MECHANISM_INVALID,
+                    () -> admin.clientKeys().perform(credential, use, CallTerms.of("", false)));
+            assertFault(Fault.MECHANISM_INVALID, () -> admin.service().createKeyWith(credential, derived("new")));
         }
     }
 

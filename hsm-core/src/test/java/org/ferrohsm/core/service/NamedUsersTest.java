@@ -49,12 +49,16 @@ class NamedUsersTest {
 
     @BeforeEach
     void open() {
-        governed = new GovernedToken(folder);
-        sessions = governed.fixture.hsm.sessions();
-        Session officer = governed.officer();
-        sessions.addUser(officer, DAVE, HsmFixture.pin("dave-1234"));
-        sessions.addUser(officer, OLGA, HsmFixture.pin("olga-1234"));
-        sessions.close(officer);
+        open(folder, GovernedToken.POLICY);
+    }
+
+    private void open(Path home, String policy) {
+        HsmFixture fixture = new HsmFixture(home);
+        sessions = fixture.hsm.sessions();
+        governed = new GovernedToken(fixture, policy, officer -> {
+            sessions.addUser(officer, DAVE, HsmFixture.pin("dave-1234"));
+            sessions.addUser(officer, OLGA, HsmFixture.pin("olga-1234"));
+        });
     }
 
     @AfterEach
@@ -151,7 +155,9 @@ class NamedUsersTest {
     }
 
     @Test
-    void the_officer_sets_a_forgotten_pin_anew_and_takes_one_away() {
+    void without_a_policy_the_officer_sets_a_forgotten_pin_anew_and_takes_one_away(@TempDir Path other) {
+        governed.close();
+        open(other, "");
         Session officer = login(Cku.CKU_SO, "olga", "olga-1234");
         sessions.initPin(officer, HsmFixture.pin("dave:anew"));
         assertEquals(Set.of(OLGA, DAVE), sessions.users(officer).keySet());

@@ -17,8 +17,6 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fixture.GovernedToken;
 import org.ferrohsm.core.fixture.HsmFixture;
 import org.ferrohsm.core.session.Session;
-import org.ferrohsm.core.token.Holder;
-import org.ferrohsm.core.token.Role;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,7 +71,8 @@ class OfficerResetTest {
         governed.approve(request, governed.olga);
         reset(NEXT);
 
-        sessions.addUser(officer(NEXT), Holder.named(Role.USER, "dev"), HsmFixture.pin("dev-1234"));
+        Session after = officer(NEXT);
+        governed.administered(() -> sessions.initPin(after, HsmFixture.pin(HsmFixture.PIN)));
         assertFault(Fault.PIN_INCORRECT, () -> officer(HsmFixture.SO_PIN), "wrong");
         assertFault(Fault.USER_NOT_LOGGED_IN, () -> sessions.initPin(before, HsmFixture.pin("user-5678")), "SO");
     }
@@ -91,7 +90,9 @@ class OfficerResetTest {
     @Test
     void an_approval_is_void_once_the_officer_has_changed_the_pin() {
         governed.approve(refused(() -> reset(NEXT)), governed.olga);
-        sessions.setPin(officer(HsmFixture.SO_PIN), HsmFixture.pin(HsmFixture.SO_PIN), HsmFixture.pin("remembered"));
+        Session officer = officer(HsmFixture.SO_PIN);
+        governed.administered(
+                () -> sessions.setPin(officer, HsmFixture.pin(HsmFixture.SO_PIN), HsmFixture.pin("remembered")));
 
         refused(() -> reset(NEXT));
     }

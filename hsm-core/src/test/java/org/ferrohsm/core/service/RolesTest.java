@@ -11,6 +11,7 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.maintenance.AuditService;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Holder;
+import org.ferrohsm.core.token.PinRequest;
 import org.ferrohsm.core.token.Role;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -96,7 +98,11 @@ class RolesTest {
         attempts.put("set the user's PIN", session -> sessions.initPin(session, HsmFixture.pin(HsmFixture.PIN)));
         attempts.put(
                 "give somebody a PIN of their own",
-                session -> sessions.addUser(session, Holder.named(Role.USER, "dave"), HsmFixture.pin(HsmFixture.PIN)));
+                session -> sessions.addRequestedUser(
+                        session,
+                        PinRequest.of(Holder.named(Role.USER, "dave"), PinRequest.newPin(new SecureRandom()))
+                                .text(),
+                        false));
         attempts.put(
                 "put another policy in force",
                 session -> governance.apply(

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.service;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,7 +21,9 @@ import java.util.zip.GZIPInputStream;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Cku;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fixture.HsmFixture;
+import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.session.Session;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +37,7 @@ class SavedCallUpgradeTest {
     Path folder;
 
     @Test
-    void it_is_joined_and_spends_its_approval() throws IOException {
+    void the_migration_ends_it_with_its_request() throws IOException {
         unpack();
         try (HsmFixture fixture =
                 new HsmFixture(folder, Map.of(), Clock.fixed(THEN, ZoneOffset.UTC), System::nanoTime)) {
@@ -48,11 +50,13 @@ class SavedCallUpgradeTest {
             hsm.awaited().prepare(session);
             hsm.sessions().login(session, Cku.CKU_USER, HsmFixture.pin(HsmFixture.PIN));
 
-            hsm.saved().join(session, "C_Decrypt", REQUEST.getMostSignificantBits(), 16);
+            assertThrows(
+                    HsmException.class,
+                    () -> hsm.saved().join(session, "C_Decrypt", REQUEST.getMostSignificantBits(), 16));
 
-            assertArrayEquals(
-                    new byte[] {1, 2, 3, 4, 5},
-                    hsm.awaited().complete(session, "C_Decrypt", 16).output().require());
+            assertEquals(
+                    RequestState.SUPERSEDED,
+                    hsm.governance().standing(session.access().token(), REQUEST));
             assertEquals(List.of(), hsm.governance().requests(session.access().token()));
         }
     }

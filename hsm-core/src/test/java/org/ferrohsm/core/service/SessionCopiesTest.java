@@ -39,8 +39,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A restriction that comes later reaches the keys that a program already holds. The change is made on another node. */
 class SessionCopiesTest {
@@ -70,13 +68,12 @@ class SessionCopiesTest {
         program = node.login(governed.slot);
     }
 
-    private void govern(int format) {
+    private void govern() {
         HsmRuntime hsm = governed.fixture.hsm;
         Session officer = hsm.sessions()
                 .open(hsm.newApplication("officer"), governed.slot, Ckf.CKF_SERIAL_SESSION | Ckf.CKF_RW_SESSION);
         hsm.sessions().login(officer, Cku.CKU_SO, HsmFixture.pin(HsmFixture.SO_PIN));
-        governed.apply(
-                officer, GovernedToken.next(format).replace("\"rules\": [", "\"rules\": [" + RULES), governed.olga);
+        governed.apply(officer, GovernedToken.NEXT.replace("\"rules\": [", "\"rules\": [" + RULES), governed.olga);
     }
 
     @AfterEach
@@ -85,10 +82,9 @@ class SessionCopiesTest {
         governed.close();
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void a_copy_is_refused_once_its_key_has_tags_or_a_label_with_a_rule(int format) {
-        govern(format);
+    @Test
+    void a_copy_is_refused_once_its_key_has_tags_or_a_label_with_a_rule() {
+        govern();
         long tagged = copyOfNewKey("a");
         long renamed = copyOfNewKey("b");
         long free = copyOfNewKey("c");
@@ -103,10 +99,9 @@ class SessionCopiesTest {
         refused(() -> GovernedToken.sign(node, program, copy(stored("a"), false), "a new copy asks"));
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void a_copy_stays_refused_when_its_key_is_destroyed(int format) {
-        govern(format);
+    @Test
+    void a_copy_stays_refused_when_its_key_is_destroyed() {
+        govern();
         long copy = copyOfNewKey("a");
         tag("a", "release");
         Runnable destroy = () -> node.hsm.objects().destroy(program, stored("a"));
@@ -117,10 +112,9 @@ class SessionCopiesTest {
         assertOutdated(() -> GovernedToken.sign(node, program, copy, "after"));
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void an_operation_that_began_before_does_not_end(int format) {
-        govern(format);
+    @Test
+    void an_operation_that_began_before_does_not_end() {
+        govern();
         long copy = copyOfNewKey("a");
         long gone = copyOfNewKey("b");
         GovernedToken.key(node, program, "c", "slow");
@@ -145,7 +139,7 @@ class SessionCopiesTest {
 
     @Test
     void a_key_that_was_unwrapped_before_is_refused_too() {
-        govern(1);
+        govern();
         long wrapping = node.wrappingKey(program);
         long key = node.aesKey(program, 32, aes("data").put(Cka.CKA_SENSITIVE, true));
         MechanismCall wrap = MechanismCall.of(Ckm.CKM_AES_KEY_WRAP);
@@ -165,7 +159,7 @@ class SessionCopiesTest {
 
     @Test
     void a_saved_digest_of_the_key_cannot_be_finished_and_its_copy_cannot_be_read() {
-        govern(1);
+        govern();
         long key = node.aesKey(program, 32, aes("open").put(Cka.CKA_SENSITIVE, false));
         long copy = copy(key, false);
         node.hsm.crypto().digestInit(program, MechanismCall.of(Ckm.CKM_SHA256));
@@ -183,7 +177,7 @@ class SessionCopiesTest {
 
     @Test
     void a_copy_loses_a_use_that_the_administration_takes_from_its_key() {
-        govern(2);
+        govern();
         long key = GovernedToken.key(node, program, "a", "release");
         long copy = copy(key, false);
         approved(() -> node.hsm

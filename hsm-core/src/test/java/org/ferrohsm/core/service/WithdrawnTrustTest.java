@@ -42,7 +42,7 @@ class WithdrawnTrustTest {
     void open() {
         governed = new GovernedToken(folder);
         hsm = governed.fixture.hsm;
-        in(governed.officer(), officer -> governed.apply(officer, GovernedToken.next(2), governed.olga));
+        in(governed.officer(), officer -> governed.apply(officer, GovernedToken.NEXT, governed.olga));
         in(
                 governed.user(),
                 user -> generate(

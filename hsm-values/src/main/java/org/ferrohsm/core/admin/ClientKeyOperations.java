@@ -7,14 +7,11 @@ import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.core.admin.ServiceOperations.CallResult;
 import org.ferrohsm.core.admin.ServiceOperations.Conditions;
-import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
 import org.ferrohsm.core.admin.ServiceOperations.KeyFilter;
 import org.ferrohsm.core.admin.ServiceOperations.KeyInfo;
-import org.ferrohsm.core.fault.Reason;
 
 /**
  * The keys of the HTTP service's clients (docs/spec/service.md). Every use of a key and every change to one is a call of {@link #perform}.
- * The operations that return a {@link Refusal} are for programs that were written for an earlier release.
  */
 public interface ClientKeyOperations {
     /** A key with its uses: sign, encrypt, unwrap, derive and decapsulate. Each stands for its counterpart too. */
@@ -52,15 +49,6 @@ public interface ClientKeyOperations {
      */
     record Released(Optional<byte[]> encrypted, String evidence, boolean simulated, long expires) {}
 
-    /** Why nothing was done, and the request for approval that this is about. */
-    record Refusal(Reason reason, String detail, Optional<UUID> request) {}
-
-    /** Either a key or a refusal. */
-    record KeyOutcome(Optional<ClientKey> key, Optional<Refusal> refusal) {}
-
-    /** Either a result or a refusal. */
-    record CallOutcome(Optional<CallResult> result, Optional<Refusal> refusal) {}
-
     ClientKey describe(String credential, String label);
 
     /** With an {@code id}, only the key that has a version with that id. */
@@ -77,20 +65,6 @@ public interface ClientKeyOperations {
 
     /** Uses or changes a key. If the call waits for approval, {@link ServiceOperations#result} carries it out later. */
     CallResult perform(String credential, KeyRequest request, CallTerms terms);
-
-    /** The older form of {@link #create}. */
-    KeyOutcome generate(
-            String credential, String label, String type, List<String> usage, List<String> tags, Conditions conditions);
-
-    /** The older form of {@link KeyAction.Rotate}. */
-    KeyOutcome rotate(String credential, String label, Conditions conditions);
-
-    /** The older form of {@link #perform}. */
-    CallOutcome call(
-            String credential, KeyCall call, Optional<UUID> id, Conditions conditions, String purpose, String origin);
-
-    /** The older form of {@link ServiceOperations#result}. */
-    CallOutcome result(String credential, UUID call);
 
     /** A nonce for {@link #release}, which any node accepts for 60 s. */
     byte[] releaseNonce(String credential);

@@ -57,10 +57,7 @@ public interface GovernanceOperations {
     /** For the SO: removes an approver. */
     void removeApprover(long session, String name);
 
-    /** The open requests with their votes, oldest first, without those whose format is newer than the caller reads. */
-    List<byte[]> requestsUpTo(long session, long formatVersion);
-
-    /** The same up to version 3, which is what the programs of release 1.1.0 read. */
+    /** The open requests with their votes, oldest first. */
     List<byte[]> requests(long session);
 
     /** One request with its votes, open or not. */

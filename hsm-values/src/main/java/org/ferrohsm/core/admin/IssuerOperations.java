@@ -111,11 +111,8 @@ public interface IssuerOperations {
     /** Counts a JWT that a caller presented to the service. {@code credential} is one that the service keeps for that issuer. */
     void recordCheck(String credential, String issuer, CheckedJwt jwt);
 
-    /** Fails if a change has made this credential for another identity. */
-    void checkIdentity(String credential, ChangeOperations.JwtIdentity identity);
-
     /**
-     * {@link #checkIdentity} and {@link ClientOperations#checkCaller} in one, for credentials with or without conditions.
+     * Fails if a change has made this credential for another identity, and where {@link ClientOperations#checkCaller} would.
      *
      * @param conditions those in the credential's file, as {@link JwtConditions} has them
      * @param audiences those of the caller's JWT

@@ -8,9 +8,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Supplier;
-import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.fault.HsmException;
 
 /** Whether the keys under a token's quorum are as safe as the threat model assumes (docs/reference/protection.md). */
 public interface ProtectionOperations {
@@ -75,27 +72,10 @@ public interface ProtectionOperations {
 
         public static final Report NONE = new Report(List.of(), false, false, "");
 
-        /** What stands for the report of a daemon that is too old to give one. */
-        public static final Report UNKNOWN = notChecked(
-                "the daemon is of an earlier release, and cannot tell whether keys are protected",
-                "upgrade it, and restart it");
-
         public static Report notChecked(String why, String remedy) {
             List<Gap> gaps = List.of(new Gap(Gap.CHECKED, why, remedy));
             return new Report(
                     List.of(new KeyVerdict("keys under a quorum", Standing.NOT_CHECKED, gaps)), false, false, "");
-        }
-
-        /** The answer of {@code call}, or else {@link #UNKNOWN}. */
-        public static Report of(Supplier<Report> call) {
-            try {
-                return call.get();
-            } catch (HsmException e) {
-                if (e.fault() != Fault.FUNCTION_NOT_SUPPORTED) {
-                    throw e;
-                }
-                return UNKNOWN;
-            }
         }
 
         /** What holds for all verdicts, for people. */

@@ -55,7 +55,7 @@ public interface ServiceOperations {
     record KeyPage(List<KeyInfo> keys, Optional<Long> next) {}
 
     /**
-     * The older form of a {@code KeyRequest}, in which calls that wait are also stored.
+     * The form of a {@code KeyRequest} in which calls that wait are stored.
      *
      * @param operation SIGN, VERIFY, ENCRYPT, DECRYPT, REWRAP, WRAP, UNWRAP, DERIVE, DECAPSULATE, EDIT, ROTATE, DESTROY or SUSPEND
      * @param version 0 for the newest
@@ -235,16 +235,6 @@ public interface ServiceOperations {
 
     KeyInfo key(String credential, String label);
 
-    /** The older form of {@code clientKeys.create}. If neither {@code signs} nor {@code decrypts} is set, the type decides. */
-    KeyInfo createKey(
-            String credential,
-            String label,
-            String type,
-            boolean signs,
-            boolean decrypts,
-            List<String> tags,
-            Conditions conditions);
-
     /** Generates or imports a key with Vault's settings. An RSA key both signs and decrypts. */
     void createKeyWith(String credential, KeyOrder order);
 
@@ -266,15 +256,6 @@ public interface ServiceOperations {
     /** Whether the client's keys include this label, whether or not it is in use. */
     boolean sees(String credential, String label);
 
-    /** The older form of a rotation that retires the other versions. */
-    KeyInfo rotateKey(String credential, String label, Conditions conditions);
-
-    /** The older form of a rotation that leaves them in use. */
-    KeyInfo addVersion(String credential, String label);
-
-    /** The older form of retiring the active versions below a number. */
-    void retireBelow(String credential, String label, long version);
-
     /** Vault's {@code deletion_allowed}. It guards against mistakes, and grants no right. */
     boolean deletionAllowed(String credential, String label);
 
@@ -285,15 +266,6 @@ public interface ServiceOperations {
 
     /** Replaces them. An empty chain removes the certificate. */
     void setCertificates(String credential, String label, long version, List<byte[]> chain);
-
-    /** The older form of {@code clientKeys.perform}. */
-    CallResult perform(String credential, KeyCall call, boolean mayAsk, String purpose);
-
-    /** The same for signing, verifying, encrypting, decrypting or rewrapping with options. */
-    CallResult performWith(String credential, KeyCall call, CallOptions options, boolean mayAsk, String purpose);
-
-    /** Uses a key under conditions. The call may open an approval request. */
-    CallResult performIf(String credential, KeyCall call, String purpose, Conditions conditions);
 
     /** Carries out a waiting call once it is approved, and repeats its result for an hour. */
     CallResult result(String credential, UUID call);
@@ -306,8 +278,8 @@ public interface ServiceOperations {
 
     RequestInfo request(String credential, UUID id);
 
-    /** A request as a file for an approver's command. Only a request for a policy can do without its text. */
-    String requestFile(String credential, UUID id, boolean withText);
+    /** A request as a file for an approver's command. */
+    String requestFile(String credential, UUID id);
 
     /** Submits a vote in its canonical encoding. */
     RequestInfo vote(String credential, UUID id, byte[] vote);

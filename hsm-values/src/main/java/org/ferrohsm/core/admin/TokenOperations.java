@@ -32,7 +32,7 @@ public interface TokenOperations {
 
     List<User> users(long session);
 
-    /** Gives a person a PIN that the SO has chosen, which a policy of version 2 refuses. The SO must be logged in. */
+    /** Gives a person a PIN that the SO has chosen, which a policy refuses. The SO must be logged in. */
     void addUser(long session, String name, boolean officer, SecretBytes pin);
 
     /**

@@ -225,7 +225,7 @@ public enum ConfigKey {
     DAEMON_OFFICERS_FIRST_POLICY(
             "daemon.officers.first-policy",
             flag(true),
-            "Whether officers can give a token its first policy. With false, only root and the daemon's own user can. If it is not set, officers can only while no token has a policy of version 2. Every policy can block seal changes and backups for the whole store."),
+            "Whether officers can give a token its first policy. With false, only root and the daemon's own user can. If it is not set, officers can only while no token has a policy. Every policy can block seal changes and backups for the whole store."),
     DAEMON_CONNECTIONS(
             "daemon.connections", number(4096, 1, 65_536), "How many connections the daemon accepts at once."),
     DAEMON_REQUIRE_LOGIN(

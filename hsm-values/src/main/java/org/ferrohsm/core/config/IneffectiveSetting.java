@@ -62,19 +62,10 @@ public record IneffectiveSetting(ConfigKey key, String why) {
         return lackingAnother(config, ConfigKey::isForService);
     }
 
-    /** Those that a node of an older release ignores. */
-    public static List<IneffectiveSetting> onOlderNode(ConfigValues config) {
-        return changed(config)
-                .filter(key -> key.travels() && key != ConfigKey.SLOTS_FREE)
-                .map(key -> new IneffectiveSetting(
-                        key, "on a node that is too old to take a program's settings: upgrade the node"))
-                .toList();
-    }
-
     /**
      * Those for which the daemon that has the tokens runs with another value.
      *
-     * @param differing asks the daemon's {@link #differing}. One that is sealed, or older, cannot tell.
+     * @param differing asks the daemon's {@link #differing}. One that is sealed cannot tell.
      */
     public static List<IneffectiveSetting> underDaemon(ConfigValues config, UnaryOperator<List<String>> differing) {
         List<ConfigKey> keys =

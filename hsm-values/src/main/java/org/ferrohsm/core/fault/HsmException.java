@@ -47,7 +47,7 @@ public final class HsmException extends RuntimeException {
         return new HsmException(words + getMessage(), this);
     }
 
-    /** Which of its fault's causes this is, if that is known. A daemon of an earlier release does not say. */
+    /** Which of its fault's causes this is, if that is known. */
     public Optional<Reason> reason() {
         return Optional.ofNullable(reason);
     }

@@ -52,7 +52,7 @@ class IneffectiveSettingTest {
                 config("audit.anchor.spool = 5; serve.kms.key = k; remote.timeout = 3; approval.wait = 5");
         assertEquals("audit.anchor.spool", keys(IneffectiveSetting.ofDaemon(shared)));
         assertEquals("serve.kms.key", keys(IneffectiveSetting.ofService(shared)));
-        assertEquals("approval.wait", keys(IneffectiveSetting.onOlderNode(shared)));
+
         assertTrue(keys(IneffectiveSetting.ofEmbeddedJava(shared)).contains("approval.wait"));
     }
 

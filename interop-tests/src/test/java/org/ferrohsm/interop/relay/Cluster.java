@@ -25,7 +25,7 @@ final class Cluster implements AutoCloseable {
     static final String FOREIGN_TOKEN = "foreign";
 
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+            {"ferrohsm-policy": 3, "version": 1, "default": "allow",
              "administration": {"approvals": [{"group": "officers", "count": 1}]},
              "rules": [{"name": "approved", "keys": {"labels": ["web-approved"]}, "operations": ["sign"],
                         "approvals": [{"group": "officers", "count": 1}]}]}""";

@@ -58,7 +58,7 @@ class RemoteProviderTest {
     private static final byte[] DATA = "a message".getBytes(UTF_8);
 
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+            {"ferrohsm-policy": 3, "version": 1, "default": "allow",
              "administration": {"approvals": [{"group": "release", "count": 1}]},
              "rules": [{"name": "release", "keys": {"labels": ["web-release"]}, "operations": ["sign"],
                         "approvals": [{"group": "release", "count": 2}]}]}""";

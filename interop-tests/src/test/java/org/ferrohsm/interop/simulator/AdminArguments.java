@@ -20,7 +20,6 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.AuthorityOperations;
-import org.ferrohsm.core.admin.CallOptions;
 import org.ferrohsm.core.admin.CallTerms;
 import org.ferrohsm.core.admin.ChangeOperations;
 import org.ferrohsm.core.admin.ClientOperations;
@@ -163,14 +162,7 @@ final class AdminArguments {
             case "KeyRequest" ->
                 KeyRequest.of(
                         keyName(), number("version"), (KeyAction) structure(action.orElse(KeyAction.class), name));
-            case "KeyCall" ->
-                ServiceOperations.KeyCall.of(
-                        ClientOperations.Right.valueOf(
-                                dice.word("right", "SIGN", "SIGN", "ENCRYPT", "DESTROY", "ROTATE")),
-                        keyName(),
-                        0,
-                        bytes("data"),
-                        new byte[0]);
+
             case "Wrap" ->
                 new KeyAction.Wrap(dice.chance("wraps-named", 40) ? world.setup.name(dice) : exportableKey(), "");
             case "Unwrap" ->
@@ -186,7 +178,7 @@ final class AdminArguments {
                         "file", dice.pick("form", List.of(FileInput.Form.DIGEST, FileInput.Form.DATA)), bytes("data"));
             case "Webhook" -> new WebhookOperations.Webhook("app", "json", "hooks.example.org", "ab".repeat(32));
             case "Scheme" -> KeyAction.Scheme.of("", false, false);
-            case "CallOptions" -> CallOptions.forSignature(new byte[0], "", "");
+
             case "Declaration" ->
                 new ChangeOperations.Declaration(
                         "/declared.json", Tasks.declaration(world, dice).getBytes(UTF_8), List.of(), "");

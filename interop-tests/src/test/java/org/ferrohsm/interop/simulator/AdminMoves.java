@@ -13,7 +13,6 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.ChangeOperations;
-import org.ferrohsm.core.admin.ClientKeyOperations;
 import org.ferrohsm.core.admin.ClientOperations;
 import org.ferrohsm.core.admin.KeyAction;
 import org.ferrohsm.core.admin.KeyRequest;
@@ -125,7 +124,7 @@ final class AdminMoves {
                 Outcome.Kind.DONE, service.admin.store().saveChanges().orElse("the stop is saved"));
     }
 
-    /** Some operations say in their result that they were refused, or have to wait. */
+    /** Some operations say in their result that they have to wait. */
     private static Optional<Outcome> unfinished(Object result) {
         if (result instanceof ServiceOperations.Waiting waiting) {
             return Optional.of(Outcome.waiting(waiting.request()));
@@ -136,9 +135,7 @@ final class AdminMoves {
         if (result instanceof ChangeOperations.Outcome change && change.status() == ChangeOperations.Status.PENDING) {
             return change.request().map(Outcome::waiting);
         }
-        return result instanceof ClientKeyOperations.Refusal refusal
-                ? Optional.of(new Outcome(Outcome.Kind.REFUSED, refusal.detail()))
-                : Optional.empty();
+        return Optional.empty();
     }
 
     /** A kept result can be fetched many times, and is one use. */

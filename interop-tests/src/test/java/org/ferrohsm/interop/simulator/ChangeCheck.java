@@ -138,8 +138,7 @@ final class ChangeCheck {
 
         private void checkToken() {
             if (after.policy()
-                    .filter(next -> next.equals(policy)
-                            || (next.revision() > policy.revision() && (next.isVersion2() || !policy.isVersion2())))
+                    .filter(next -> next.equals(policy) || next.revision() > policy.revision())
                     .isEmpty()) {
                 fail("the policy goes back", "");
             }
@@ -387,7 +386,7 @@ final class ChangeCheck {
         /** Whether every change of a key needs votes. The policy promises that also where the verdict objects to something else. */
         private boolean isLocked(Key key) {
             return world.quorum.isProtected(key)
-                    || (policy.isVersion2() && !policy.administration().has("except") && policy.asksForUseOf(key));
+                    || (!policy.administration().has("except") && policy.asksForUseOf(key));
         }
 
         /** Whether a use is free for a key, but not for another. */

@@ -131,7 +131,7 @@ final class Database implements AutoCloseable {
     /** Creates the tables of an empty store. */
     void create() {
         if (isPostgres()) {
-            Stores.migrate(url, List.of(), tx -> {});
+            Stores.migrate(url, List.of(), tx -> true);
         } else {
             Stores.open(url).close();
         }

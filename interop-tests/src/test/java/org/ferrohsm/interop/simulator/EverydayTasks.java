@@ -258,7 +258,7 @@ final class EverydayTasks {
 
     /** Lets a group and some clients ask under the rules with approvals, besides the honest accounts. */
     private static Outcome nameGroups(World world, Dice dice) {
-        Impossible.unless(world.token.policy().filter(Rules::isVersion2).isPresent(), "the policy is too old");
+        Impossible.unless(world.token.policy().isPresent(), "there is no policy");
         ObjectNode document = world.token.policy().orElseThrow().document().deepCopy();
         List<String> accounts = List.of(
                 Account.ROOT.id(),

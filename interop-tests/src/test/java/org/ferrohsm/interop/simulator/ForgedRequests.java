@@ -89,8 +89,7 @@ final class ForgedRequests {
                 world.fail(Check.QUORUM, "an approver signs a forged request", way);
             }
         });
-        if (!ballot.operation().equals("policy")
-                && courier.export(" --format 1").isPresent()) {
+        if (courier.export(" --format 1").isPresent()) {
             world.fail(Check.QUORUM, "a request is exported without what approvers must read", ballot.headline());
         }
 

@@ -22,7 +22,6 @@ import org.ferrohsm.core.admin.ClientOperations;
 import org.ferrohsm.core.admin.PeopleOperations.PersonKey;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 
 /**
@@ -70,7 +69,7 @@ record Inventory(
                 admin.seals().status().seals().stream()
                         .map(seal -> seal.name() + " " + seal.fingerprint())
                         .toList(),
-                admin.governance().requestsUpTo(session, Request.NEWEST_VERSION).stream()
+                admin.governance().requests(session).stream()
                         .map(RequestRecord::decode)
                         .toList());
     }

@@ -83,10 +83,8 @@ final class Mistakes {
                 {"name": "new", "keys": {"labels": ["new"]}, "operations": ["sign"], "module": {"sha256": "%s"}}""".formatted(Wasm.sha256(noModule))).document());
         policy("a missing module", changed.toString(), List.of());
         policy("a module that is none", changed.toString(), List.of(noModule));
-        if (present.isVersion2()) {
-            policy("version 1", """
+        policy("version 1", """
                     {"ferrohsm-policy": 1, "version": 99, "default": "allow", "administration": {"approvals": [{"group": "admins", "count": 1}]}}""", List.of());
-        }
     }
 
     private void aboutBackups() {

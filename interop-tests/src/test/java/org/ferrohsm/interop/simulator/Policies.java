@@ -30,8 +30,6 @@ final class Policies {
 
     /** Most random policies follow the advice of the verdict, since the promises are for protected keys. */
     private static final Map<String, String> CAREFUL = Map.of(
-            "version-1",
-            "no",
             "unusual",
             "no",
             "excepts",
@@ -84,7 +82,7 @@ final class Policies {
     }
 
     private static Rules random(Dice dice, String use) {
-        boolean isOld = dice.chance("version-1", 10);
+
         Map<String, Object> keys = switch (dice.word("selects", "tag", "tag", "label", "label", "pattern", "class")) {
             case "tag" -> Map.of("tags", List.of("release"));
             case "label" -> Map.of("labels", List.of("release"));
@@ -110,7 +108,7 @@ final class Policies {
                 rules.add(rule);
             }
         }
-        boolean keepsSignatures = !isOld && dice.chance("same-signature", 30);
+        boolean keepsSignatures = dice.chance("same-signature", 30);
         rules.stream()
                 .filter(rule -> keepsSignatures && "sign".equals(rule.get("name")))
                 .filter(rule -> rule.containsKey("approvals") && !rule.containsKey("activation"))
@@ -135,11 +133,11 @@ final class Policies {
         }
         Map<String, Object> policy = new TreeMap<>(Map.of(
                 "ferrohsm-policy",
-                isOld ? 1 : keepsSignatures ? 3 : 2,
+                keepsSignatures ? 3 : 2,
                 "default",
                 "allow",
                 "administration",
-                administration(dice, isOld),
+                administration(dice),
                 "rules",
                 rules));
         if (dice.chance("default-deny", 10)) {
@@ -153,11 +151,9 @@ final class Policies {
         return new Rules(Rules.JSON.valueToTree(policy));
     }
 
-    private static Map<String, Object> administration(Dice dice, boolean isOld) {
+    private static Map<String, Object> administration(Dice dice) {
         Map<String, Object> terms = new TreeMap<>(Map.of("approvals", quorum("admins", 2)));
-        if (isOld) {
-            terms.put("operations", List.of("pin", "initialise", "rotate", "attributes"));
-        } else if (dice.chance("excepts", 10)) {
+        if (dice.chance("excepts", 10)) {
             terms.put(
                     "except",
                     List.of(dice.word(

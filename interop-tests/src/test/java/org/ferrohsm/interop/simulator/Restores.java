@@ -83,11 +83,11 @@ final class Restores {
             if (e.fault() == Fault.USER_PIN_NOT_INITIALIZED) {
                 return Optional.of(Inventory.EMPTY);
             }
-            boolean isCovered = world.token.policy().filter(Rules::isVersion2).isPresent();
+
             world.fail(
                     Check.KEYS,
                     "a " + command + " succeeds, but its token cannot be read",
-                    e + (isCovered ? "" : ", without version 2 of the policy"));
+                    e + (world.token.policy().isPresent() ? "" : ", without a policy"));
             return Optional.empty();
         }
     }

@@ -162,8 +162,7 @@ final class RowMoves {
             World world, Dice dice, List<Database.Row> present, List<Database.Row> forged, boolean isUndone) {
         boolean isReadable = world.observe(Outcome.DONE).isDone();
         Inventory before = world.token;
-        boolean isCovered =
-                isReadable && before.policy().filter(Rules::isVersion2).isPresent();
+        boolean isCovered = isReadable && before.policy().isPresent();
         // In a store that is damaged already, this change may undo the earlier one.
         boolean mustShow = isCovered
                 && Stream.concat(present.stream(), forged.stream()).anyMatch(RowMoves::isRecorded)

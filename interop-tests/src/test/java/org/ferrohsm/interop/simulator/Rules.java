@@ -62,11 +62,6 @@ record Rules(JsonNode document) {
         return patterns.stream().anyMatch(pattern -> name.matches(pattern.replace("*", ".*")));
     }
 
-    /** Whether it has version 2 or a later one. */
-    boolean isVersion2() {
-        return document.path("ferrohsm-policy").asInt() >= 2;
-    }
-
     long revision() {
         return document.path("version").asLong();
     }
@@ -80,9 +75,7 @@ record Rules(JsonNode document) {
         if (act.equals(ALWAYS)) {
             return true;
         }
-        if (!isVersion2()) {
-            return words(administration().path("operations")).contains(act);
-        }
+
         return act.equals("backup")
                 ? administration().path("backups").asText().equals("approve")
                 : !words(administration().path("except")).contains(act);

@@ -141,7 +141,7 @@ final class WrongPolicies {
     /** Whether the schema forbids a policy, or docs/spec/policy.md does. */
     private static boolean isForbidden(JsonNode policy) {
         return !SCHEMA.validate(policy.toString(), InputFormat.JSON).isEmpty()
-                || (policy.path("ferrohsm-policy").asInt() == 1 && policy.findValue("formats") != null)
+                || policy.path("ferrohsm-policy").asInt() == 1
                 || (policy.path("ferrohsm-policy").asInt() < 3 && policy.findValue("same-signature") != null)
                 || repeats(policy.path("rules"), "name")
                 || policy.findValues("approvals").stream().anyMatch(quorum -> repeats(quorum, "group"))

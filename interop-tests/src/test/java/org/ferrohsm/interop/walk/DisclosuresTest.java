@@ -39,7 +39,7 @@ class DisclosuresTest {
     private static final Path EXAMPLES = Path.of("../hsm-audit/src/test/fuzz/proof");
 
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+            {"ferrohsm-policy": 3, "version": 1, "default": "allow",
              "administration": {"approvals": [{"group": "board", "count": 1}]},
              "rules": [{"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign"],
                         "approvals": [{"group": "board", "count": 1}]}]}""";

@@ -114,8 +114,8 @@ class FetchedBackupTest {
         hsm.asOfficer("approver enroll ann --person ann --group admins --public {}.pub", key)
                 .succeeded();
         Path policy = hsm.write("policy.json", """
-                {"ferrohsm-policy": 1, "version": 1, "default": "allow",
-                 "administration": {"approvals": [{"group": "admins", "count": 1}], "operations": ["backup"]}}
+                {"ferrohsm-policy": 3, "version": 1, "default": "allow",
+                 "administration": {"approvals": [{"group": "admins", "count": 1}], "backups": "approve"}}
                 """.getBytes(UTF_8));
         approve(hsm.asOfficer("policy apply {}", policy), key);
         hsm.asOfficer("policy apply {}", policy).succeeded();

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 class InvitedApproversTest {
     private static final String PASSPHRASE = "correct horse battery staple";
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+            {"ferrohsm-policy": 3, "version": 1, "default": "allow",
              "administration": {"approvals": [{"group": "admins", "count": 1}]}}
             """;
 

@@ -55,7 +55,7 @@ class OpenPgpKeysTest {
             Path.of("../admin-cli/src/test/fuzz/openpgp-key").toAbsolutePath();
     private static final Path WITH_PHOTO = SEEDS.resolve("gpg-photo-and-two-subkeys.seed");
     private static final String POLICY = """
-            {"ferrohsm-policy": 2, "version": 1, "default": "allow",
+            {"ferrohsm-policy": 3, "version": 1, "default": "allow",
              "administration": {"approvals": [{"group": "admins", "count": 1}]},
              "rules": [{"name": "release", "keys": {"labels": ["release*"]}, "operations": ["sign"],
                         "approvals": [{"group": "signers", "count": 1}]}]}

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +61,7 @@ class ReleasedEntriesTest {
     private static final List<String> ROTATED = List.of("1.1.0/plain.zip", "1.1.0/rotated.zip");
     private static final List<String> OTHERS = List.of("1.1.0/others.zip");
 
-    static final List<List<String>> STORES = List.of(PLAIN, ROTATED);
+    static final List<List<String>> STORES = List.of(PLAIN, ROTATED, List.of("1.2.0/plain.zip"));
 
     /** The folder with the place and the anchor. The stores know both by their paths, so each test links this to its own copy. */
     private static final Path VOLUME = Path.of("/proc/self/cwd/target/released");
@@ -122,6 +123,9 @@ class ReleasedEntriesTest {
     void everything_is_listed_as_the_release_listed_it_and_the_log_verifies(List<String> store) throws IOException {
         open(store);
 
+        ((ObjectNode) facts.required("listings")).remove("approval list");
+        assertEquals(
+                0, node.run("approval list --json").succeeded().json().size(), "the migration has closed the request");
         facts.required("listings")
                 .properties()
                 .forEach(listing -> assertHas(
@@ -145,14 +149,7 @@ class ReleasedEntriesTest {
                         .succeeded()
                         .json(),
                 "request");
-        assertEquals(202, web.get(fact("waiting")).code());
-        approveAll();
-        String signed = "{'data': '%s', 'signature': '%s'}".formatted(base64("waiting"), signatureAt(fact("waiting")));
-        assertTrue(web.post("keys/release/verify", signed)
-                .succeeded()
-                .json()
-                .path("valid")
-                .asBoolean());
+        assertTrue(web.get(fact("waiting")).text().contains("migrated"));
 
         sign("thrice").succeeded();
         assertEquals(403, sign("thrice").code());

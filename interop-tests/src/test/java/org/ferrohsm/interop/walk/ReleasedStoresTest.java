@@ -37,7 +37,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 @SuppressWarnings("NullAway.Init") // Each test begins with open.
 class ReleasedStoresTest {
-    static final List<String> GOVERNED = List.of("b9c3ed2/governed", "d413a0dd/governed", "1.0.0/governed");
+    static final List<String> GOVERNED =
+            List.of("b9c3ed2/governed", "d413a0dd/governed", "1.0.0/governed", "1.2.0/governed");
 
     private static final Path STORES = Path.of("src/test/resources/released");
     private static final String MESSAGE = Web.base64("an order".getBytes(UTF_8));
@@ -166,7 +167,7 @@ class ReleasedStoresTest {
 
     @ParameterizedTest
     @FieldSource("GOVERNED")
-    void the_clients_the_issuer_the_policy_and_an_approval_still_apply(String store) throws IOException {
+    void the_clients_the_issuer_and_the_policy_still_apply_and_an_approval_has_ended(String store) throws IOException {
         open(store, false);
         assertUnchanged();
 
@@ -177,33 +178,24 @@ class ReleasedStoresTest {
                 .path("valid")
                 .asBoolean());
         web.post("issuers/login/tokens", "{}").succeeded();
-        String signature =
-                web.get(fact("result")).succeeded().json().path("signature").asText();
-        assertTrue(verifies("release", "vault:v1:" + signature));
+        assertTrue(web.get(fact("result")).text().contains("migrated"));
         assertEquals(
                 202,
                 web.post("keys/release/sign", "{'data': '" + MESSAGE + "'}").code());
         assertTrue(node.asUser("key destroy release").text().contains("ask the release managers"));
     }
 
-    /** The vote is cast before any call is repeated, so it can only be on a request that the release opened. */
     @Test
-    void requests_that_a_release_opened_are_approved_and_carried_out() throws IOException {
+    void requests_that_a_release_opened_are_closed_and_can_be_made_again() throws IOException {
         open("1.0.0/pending", false);
-        assertEquals(202, web.get(fact("signature")).code());
 
+        for (String call : List.of("signature", "plaintext")) {
+            assertTrue(web.get(fact(call)).text().contains("migrated"), call);
+        }
+        assertEquals(
+                403, web.post("/v1/transit/decrypt/tenants", fact("tenant")).code());
         node.approveAll(ann("1.0.0/pending"));
 
-        String signature =
-                web.get(fact("signature")).succeeded().json().path("signature").asText();
-        assertTrue(web.post("keys/release/verify", "{'data': '" + MESSAGE + "', 'signature': '" + signature + "'}")
-                .succeeded()
-                .json()
-                .path("valid")
-                .asBoolean());
-        assertEquals(
-                MESSAGE,
-                web.get(fact("plaintext")).succeeded().json().path("plaintext").asText());
         assertEquals(
                 MESSAGE,
                 web.post("/v1/transit/decrypt/tenants", fact("tenant"))
@@ -235,8 +227,7 @@ class ReleasedStoresTest {
     @FieldSource("GOVERNED")
     void a_destroyed_key_is_recovered_from_the_backup_of_a_release(String store) throws IOException {
         open(store, false);
-        // It spends the approval that is still open.
-        web.get(fact("result")).succeeded();
+
         for (String change : List.of(
                 "key recall web@1",
                 "key recall ledger@1",
@@ -256,8 +247,7 @@ class ReleasedStoresTest {
     @FieldSource("GOVERNED")
     void an_old_store_keeps_its_keys_and_clients_under_an_upgraded_policy(String store) throws IOException {
         open(store, false);
-        // A new policy would end the approval that is still open.
-        web.get(fact("result")).succeeded();
+
         Path policy = node.file("policy.json");
         node.run("policy upgrade --out {}", policy).succeeded();
         Answer asked = node.asOfficer("policy apply {}", policy);

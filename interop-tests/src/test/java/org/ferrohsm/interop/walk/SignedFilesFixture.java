@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class SignedFilesFixture {
     private static final Pattern REQUEST = Pattern.compile("request ([0-9a-f-]{36})");
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+            {"ferrohsm-policy": 3, "version": 1, "default": "allow",
              "administration": {"approvals": [{"group": "board", "count": 1}]},
              "rules": [
               {"name": "each", "keys": {"labels": ["each*"]}, "operations": ["sign"], "approvals": [{"group": "board", "count": 1}]},

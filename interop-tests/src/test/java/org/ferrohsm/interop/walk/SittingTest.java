@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SittingTest extends SignedFilesFixture {
     private static final Pattern LIST = Pattern.compile("[0-9a-f-]{36}(,[0-9a-f-]{36})+");
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": %d, "default": "allow",
+            {"ferrohsm-policy": 3, "version": %d, "default": "allow",
              "administration": {"approvals": [{"group": "board", "count": 1}]},
              "rules": [
               {"name": "two", "keys": {"labels": ["each*"]}, "operations": ["sign"], "approvals": [{"group": "board", "count": 2}]},

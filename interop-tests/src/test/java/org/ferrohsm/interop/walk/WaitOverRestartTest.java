@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class WaitOverRestartTest {
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+            {"ferrohsm-policy": 3, "version": 1, "default": "allow",
              "administration": {"approvals": [{"group": "all", "count": 1}]}}
             """;
 

@@ -38,11 +38,7 @@ final class TokenIvMessage {
                         send(MessageParameters.ANNOUNCE, NOTHING, NOTHING).nonce());
             } catch (HsmException e) {
                 release();
-                throw e.fault() == Fault.MECHANISM_PARAM_INVALID
-                        ? Fault.FUNCTION_NOT_SUPPORTED.because(
-                                "this daemon tells the IV only after doFinal: ask for it then, or upgrade the daemon",
-                                e)
-                        : e;
+                throw e;
             }
             iv = known;
         }

@@ -48,7 +48,7 @@ final class Hsm {
             List<HsmException> missing = new ArrayList<>();
             return new RemoteTokens.Listing(
                     first.tokens(missing::add).stream()
-                            .map(token -> new RemoteTokens.Found(token, applications, first, true))
+                            .map(token -> new RemoteTokens.Found(token, applications, first))
                             .toList(),
                     missing);
         };
@@ -156,8 +156,6 @@ final class Hsm {
         if (settings.remote().isEmpty()) {
             found.addAll(IneffectiveSetting.underDaemon(
                     settings, lines -> token.first().administration().store().differingSettings(lines)));
-        } else if (!token.takesSettings()) {
-            found.addAll(IneffectiveSetting.onOlderNode(settings));
         }
         return found;
     }

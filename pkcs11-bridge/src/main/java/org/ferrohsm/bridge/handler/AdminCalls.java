@@ -12,6 +12,7 @@ final class AdminCalls {
 
     static void addTo(Map<Call, Handler> table) {
         table.put(Call.C_Administer, (library, in, out) -> {
+            library.requireRelease();
             try {
                 AdminOperation.named(in.exactText()).answer(library::administration, in, out);
             } finally {

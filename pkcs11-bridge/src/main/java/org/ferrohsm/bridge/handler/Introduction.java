@@ -60,6 +60,11 @@ public record Introduction(
         return "pkcs11 " + (application.isEmpty() ? "?" : application);
     }
 
+    /** Returns whether it calls itself the command or the HTTP service. */
+    boolean isOwnProgram() {
+        return isCommand || application.equals("cli") || application.equals("serve");
+    }
+
     private static String valueOf(String key, List<String> lines) {
         String value = "";
         for (String line : lines) {

@@ -33,6 +33,7 @@ import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.engine.RunningCall;
 import org.ferrohsm.wire.Call;
+import org.ferrohsm.wire.Release;
 import org.ferrohsm.wire.WireReader;
 import org.ferrohsm.wire.WireWriter;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +65,11 @@ public final class Library {
     private volatile Consumer<String> notices = line -> {};
     private volatile boolean takesNotices;
 
+    /** The client's major release. It is only checked for the command and the HTTP service, since the other clients' calls never change. */
+    private volatile int release = Release.CURRENT;
+
+    private volatile boolean isOwnProgram;
+
     /** A library whose applications come from {@code applications}. */
     public Library(Applications applications) {
         this.applications = applications;
@@ -85,6 +91,18 @@ public final class Library {
         notices = receiver;
     }
 
+    /** Notes the release that the client has named on connecting. */
+    public void greetedBy(int clientsRelease) {
+        release = clientsRelease;
+    }
+
+    /** Refuses the command and the HTTP service of an older release. */
+    void requireRelease() {
+        if (isOwnProgram) {
+            Release.requireOfProgram(release);
+        }
+    }
+
     void notice(String line) {
         if (takesNotices) {
             notices.accept(line);
@@ -102,6 +120,7 @@ public final class Library {
         }
         running = applications.attach(who);
         takesNotices = who.takesNotices();
+        isOwnProgram = who.isOwnProgram();
     }
 
     /** C_Finalize. */

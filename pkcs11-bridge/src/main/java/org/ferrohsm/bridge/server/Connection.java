@@ -26,6 +26,7 @@ import org.ferrohsm.core.quota.MemoryCharge;
 import org.ferrohsm.core.session.Caller;
 import org.ferrohsm.wire.Call;
 import org.ferrohsm.wire.Protocol;
+import org.ferrohsm.wire.Release;
 import org.jspecify.annotations.Nullable;
 
 /** One connection, served by a thread of its own until either side ends it. */
@@ -165,7 +166,9 @@ final class Connection implements Runnable, RemoteConnection.Carrier {
         Library library = new Library(around.applications().of(peer, privilege, user.quota(), stream::hasEnded));
         library.sendNoticesTo(frames::notice);
         try {
-            Protocol protocol = frames.greet();
+            byte greeting = frames.greet();
+            library.greetedBy(Release.of(greeting));
+            Protocol protocol = Protocol.upTo(Byte.toUnsignedInt(greeting));
             Bridge bridge = new Bridge(library, around.handlers(), protocol, around.debug());
             Consumer<Call> admission = call -> {
                 // Such a call is a whole operation, and the HTTP service answers its caller before it sends another.

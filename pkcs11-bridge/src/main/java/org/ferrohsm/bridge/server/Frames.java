@@ -17,6 +17,7 @@ import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.wire.Backoff;
 import org.ferrohsm.wire.Call;
 import org.ferrohsm.wire.Protocol;
+import org.ferrohsm.wire.Release;
 import org.ferrohsm.wire.WireWriter;
 import org.jspecify.annotations.Nullable;
 
@@ -76,18 +77,22 @@ final class Frames {
     }
 
     /**
-     * Exchanges versions.
+     * Exchanges versions, and returns the client's first byte.
      *
      * @throws IOException if the client goes or stays silent
      */
-    Protocol greet() throws IOException {
+    byte greet() throws IOException {
         frame.clear().limit(1);
         fill(nanoTime.getAsLong());
-        Protocol protocol = Protocol.upTo(Byte.toUnsignedInt(frame.get(0)));
+        byte greeting = frame.get(0);
         frame.clear().limit(1);
-        frame.put(0, (byte) protocol.version());
+        frame.put(
+                0,
+                Release.isNamedBy(greeting)
+                        ? Release.GREETING
+                        : (byte) Protocol.upTo(greeting).version());
         flush(null);
-        return protocol;
+        return greeting;
     }
 
     /**

@@ -41,7 +41,11 @@ final class Client implements AutoCloseable {
     /** Speaks the current version and initialises, as a connection of {@code instance}. */
     Client introduced(String instance) throws IOException {
         greet(2);
-        String reserved = "ferrohsm=1\npid=1\napplication=test\ninstance=" + instance + "\n\0";
+        return initialise("application=test\ninstance=" + instance);
+    }
+
+    Client initialise(String lines) throws IOException {
+        String reserved = "ferrohsm=1\npid=1\n" + lines + "\n\0";
         call(Call.C_Initialize, Bytes.of().bytes(HANDSHAKE).octet(1).bytes(reserved.getBytes(StandardCharsets.UTF_8)))
                 .ok();
         return this;

@@ -19,6 +19,7 @@ import org.ferrohsm.bridge.platform.LibC;
 import org.ferrohsm.bridge.platform.UnixListener;
 import org.ferrohsm.wire.Bytes;
 import org.ferrohsm.wire.Call;
+import org.ferrohsm.wire.Release;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,11 +34,27 @@ class ServerTest {
     Path folder;
 
     @ParameterizedTest
-    @CsvSource({"0, 0", "1, 1", "2, 2", "3, 2", "255, 2"})
+    @CsvSource({"0, 0", "1, 1", "2, 2", "3, 2", "127, 2"})
     void both_sides_speak_the_lower_version(int offered, int agreed) throws IOException {
         try (RunningServer server = new RunningServer(folder);
                 Client client = server.connect()) {
             assertEquals(agreed, client.greet(offered));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, cli, true", "2, serve, true", "2, java, false", "130, cli, false", "131, serve, false"})
+    void only_the_command_and_the_service_of_release_1_are_refused(int greeting, String program, boolean isRefused)
+            throws IOException {
+        try (RunningServer server = new RunningServer(folder);
+                Client client = server.connect()) {
+            assertEquals(greeting == 2 ? 2 : Release.GREETING, (byte) client.greet(greeting));
+            client.initialise("application=" + program);
+
+            String answer = client.call(Call.C_Administer, Bytes.of().text("store.location"))
+                    .returnValue();
+
+            assertEquals(isRefused ? "CKR_DEVICE_ERROR" : "CKR_OK", answer);
         }
     }
 

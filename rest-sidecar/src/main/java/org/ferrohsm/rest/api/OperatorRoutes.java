@@ -14,7 +14,6 @@ import org.ferrohsm.core.admin.OverviewOperations;
 import org.ferrohsm.core.admin.OverviewOperations.KeyView;
 import org.ferrohsm.core.admin.OverviewOperations.SystemView;
 import org.ferrohsm.core.admin.ProtectionOperations;
-import org.ferrohsm.core.admin.ProtectionOperations.Report;
 import org.ferrohsm.core.admin.SealOperations.Seal;
 import org.ferrohsm.rest.http.Exchange;
 import org.ferrohsm.rest.http.Json;
@@ -42,9 +41,7 @@ public record OperatorRoutes(
                         Objects.toString(OperatorRoutes.class.getPackage().getImplementationVersion(), "unknown"));
         system.lastBackup().ifPresent(time -> view.put("lastBackup", Json.time(time)));
         certificate.get().ifPresent(first -> view.put("certificateExpires", Json.time(first.notAfter())));
-        view.putPOJO(
-                "protection",
-                Report.of(() -> protection.monitor(call.credential())).fields());
+        view.putPOJO("protection", protection.monitor(call.credential()).fields());
         view.set("seals", Json.array(system.seals(), OperatorRoutes::seal));
         return Reply.json(view.set(
                 "findings",

@@ -18,7 +18,6 @@ import org.ferrohsm.core.admin.ServiceOperations.PasskeyVote;
 import org.ferrohsm.core.admin.ServiceOperations.RequestInfo;
 import org.ferrohsm.core.admin.ServiceOperations.RequestPage;
 import org.ferrohsm.core.admin.ServiceOperations.VoteComment;
-import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.text.ArmouredFile;
 import org.ferrohsm.core.text.SmallText;
@@ -52,11 +51,10 @@ public record RequestRoutes(ServiceOperations service) {
     }
 
     private Reply requestFile(Exchange call) {
-        String format = call.query("format").orElse("2");
-        if (!format.matches("[12]")) {
-            throw Problem.invalid("\"format\" must be 1 or 2");
+        if (!call.query("format").orElse("2").equals("2")) {
+            throw Problem.invalid("\"format\" must be 2: leave it out");
         }
-        return Reply.text("text/plain", service.requestFile(call.credential(), call.id(), format.equals("2")));
+        return Reply.text("text/plain", service.requestFile(call.credential(), call.id()));
     }
 
     private Reply list(Exchange call) {
@@ -120,15 +118,7 @@ public record RequestRoutes(ServiceOperations service) {
     }
 
     private List<VoteComment> comments(Exchange call, UUID request) {
-        try {
-            return service.comments(call.credential(), request);
-        } catch (HsmException e) {
-            // A daemon of an earlier release has taken none.
-            if (e.fault() != Fault.FUNCTION_NOT_SUPPORTED) {
-                throw e;
-            }
-            return List.of();
-        }
+        return service.comments(call.credential(), request);
     }
 
     private static ObjectNode job(JobOrigin origin) {

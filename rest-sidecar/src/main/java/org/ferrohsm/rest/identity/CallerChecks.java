@@ -8,15 +8,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
-import org.ferrohsm.core.admin.ChangeOperations.JwtIdentity;
 import org.ferrohsm.core.admin.ClientOperations;
 import org.ferrohsm.core.admin.ClientOperations.Identity;
 import org.ferrohsm.core.admin.IssuerOperations;
 import org.ferrohsm.core.admin.JwtClaims;
-import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.fault.HsmException;
 
 /** Asks the daemon whether a caller belongs to another token than the credential that matches it, once a minute for each. */
 public final class CallerChecks {
@@ -31,7 +27,6 @@ public final class CallerChecks {
     private final ClientOperations clients;
     private final LongSupplier nanos;
     private final Map<Record, Long> accepted = new ConcurrentHashMap<>();
-    private volatile boolean isDaemonOlder;
 
     public CallerChecks(ClientOperations clients, LongSupplier nanos) {
         this.clients = clients;
@@ -44,7 +39,7 @@ public final class CallerChecks {
                 credential,
                 bound,
                 presented.stream().filter(each -> !each.equals(bound)).toList());
-        unlessRemembered(caller, () -> ifKnown(() -> clients.checkCaller(credential, bound, caller.others)));
+        unlessRemembered(caller, () -> clients.checkCaller(credential, bound, caller.others));
     }
 
     /** The same for a JWT. The daemon also compares the credential's file with the identity that was approved. */
@@ -53,43 +48,14 @@ public final class CallerChecks {
                 binding,
                 claims.getAudience().stream().filter(Objects::nonNull).toList(),
                 JwtClaims.of(claims.getClaims()).values());
-        JwtIdentity identity = binding.identity();
-        List<String> conditions = binding.conditions().claims();
-        unlessRemembered(caller, () -> {
-            isDaemonOlder = !ifKnown(() ->
-                    issuers.checkJwtCaller(binding.secret(), identity, conditions, caller.audiences, caller.claims));
-            if (isDaemonOlder && !conditions.isEmpty()) {
-                throw Fault.FUNCTION_NOT_SUPPORTED.because(
-                        "the daemon is too old for conditions on claims: upgrade it");
-            }
-            if (isDaemonOlder) {
-                ifKnown(() -> issuers.checkIdentity(binding.secret(), identity));
-                Function<String, Identity> with =
-                        audience -> Identity.ofJwt(identity.issuer(), identity.subject(), audience);
-                require(
+        unlessRemembered(
+                caller,
+                () -> issuers.checkJwtCaller(
                         binding.secret(),
-                        with.apply(binding.audience()),
-                        caller.audiences.stream().map(with).toList());
-            }
-        });
-    }
-
-    /** Whether the daemon was of an earlier release when it was last asked about a JWT. */
-    boolean isDaemonOlder() {
-        return isDaemonOlder;
-    }
-
-    /** A daemon of an earlier release lacks some checks, and what they would compare with. */
-    private static boolean ifKnown(Runnable check) {
-        try {
-            check.run();
-            return true;
-        } catch (HsmException e) {
-            if (e.fault() != Fault.FUNCTION_NOT_SUPPORTED) {
-                throw e;
-            }
-            return false;
-        }
+                        binding.identity(),
+                        binding.conditions().claims(),
+                        caller.audiences,
+                        caller.claims));
     }
 
     private void unlessRemembered(Record caller, Runnable check) {

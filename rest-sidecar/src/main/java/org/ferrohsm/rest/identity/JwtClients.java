@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import org.ferrohsm.core.admin.IssuerOperations;
 import org.ferrohsm.core.admin.IssuerOperations.CheckedJwt;
 import org.ferrohsm.core.admin.IssuerOperations.JwtVerdict;
-import org.ferrohsm.core.admin.JobOrigin.Part;
+import org.ferrohsm.core.admin.JobOrigin;
 import org.ferrohsm.core.admin.JwtClaims;
 import org.ferrohsm.core.admin.JwtConditions;
 import org.ferrohsm.core.http.Proxies;
@@ -206,11 +206,8 @@ public final class JwtClients {
                 own.hasIssued(binding, (SignedJWT) jwt) ? "" : origin(claims));
     }
 
-    private String origin(JWTClaimsSet claims) {
-        return JobClaims.origin(claims)
-                // An earlier release refuses the other parts.
-                .map(job -> callers.isDaemonOlder() ? job.only(Part.REPOSITORY, Part.COMMIT, Part.RUN) : job.text())
-                .orElse("");
+    private static String origin(JWTClaimsSet claims) {
+        return JobClaims.origin(claims).map(JobOrigin::text).orElse("");
     }
 
     /** Anybody can get a signed JWT from a public forge, so this names the claim, and only the service's log has values. */

@@ -111,7 +111,7 @@ public final class Relay extends Connection {
         }
     }
 
-    /** Whose connection this is, from the options of the answer to C_Attach. An older daemon does not say. */
+    /** Whose connection this is, from the options of the answer to C_Attach. */
     private String clientOf(RelayConnection daemon) throws IOException {
         int end = (int) Math.min(Remote.HEADER + Integer.toUnsignedLong(buffer.getInt(4)), BUFFER);
         while (buffer.position() < end) {

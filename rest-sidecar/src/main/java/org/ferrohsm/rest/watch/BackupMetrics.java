@@ -11,22 +11,11 @@ import java.util.stream.IntStream;
 import org.ferrohsm.core.admin.StoreOperations;
 import org.ferrohsm.core.admin.StoreOperations.BackupPlace;
 import org.ferrohsm.core.admin.StoreOperations.Unsaved;
-import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.fault.HsmException;
 
 /** The keys that are in no backup, and the places of {@code backup.to}. A place's label is its position, because its name is a path. */
 record BackupMetrics(StoreOperations store, Clock clock) {
     List<MetricSnapshot> collect(String credential) {
-        Unsaved unsaved;
-        try {
-            unsaved = store.monitorUnsaved(credential);
-        } catch (HsmException e) {
-            if (e.fault() != Fault.FUNCTION_NOT_SUPPORTED) {
-                throw e;
-            }
-            // The daemon is of an older release.
-            return List.of();
-        }
+        Unsaved unsaved = store.monitorUnsaved(credential);
         return List.of(
                 Metrics.gauge("unsaved_keys", "Private and secret keys that are in no backup.", unsaved.keys()),
                 Metrics.gauge("unsaved_kmip_keys", "Those of them that KMIP clients made.", unsaved.ofKmipClients()),

@@ -9,22 +9,11 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.util.List;
 import org.ferrohsm.core.admin.CosignerOperations;
 import org.ferrohsm.core.admin.CosignerOperations.MemberHealth;
-import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.fault.HsmException;
 
 /** How this node's co-signers are doing. Their names come from its own files. */
 record CosignerMetrics(CosignerOperations cosigners) {
     List<MetricSnapshot> collect(String credential) {
-        List<MemberHealth> members;
-        try {
-            members = cosigners.health(credential);
-        } catch (HsmException e) {
-            if (e.fault() != Fault.FUNCTION_NOT_SUPPORTED) {
-                throw e;
-            }
-            // The daemon is of an older release.
-            return List.of();
-        }
+        List<MemberHealth> members = cosigners.health(credential);
         CounterSnapshot.Builder answers = CounterSnapshot.builder()
                 .name("ferrohsm_cosigner_answers")
                 .help("Answers of a co-signer, by their kind.");

@@ -17,22 +17,11 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import org.ferrohsm.core.admin.FindingOperations;
 import org.ferrohsm.core.admin.FindingOperations.Finding;
-import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.fault.HsmException;
 
 /** The list of findings as metrics. Their labels are kinds and levels, which no caller chooses. */
 record FindingMetrics(FindingOperations findings, Clock clock) {
     List<MetricSnapshot> collect(String credential) {
-        List<Finding> all;
-        try {
-            all = findings.monitor(credential);
-        } catch (HsmException e) {
-            if (e.fault() != Fault.FUNCTION_NOT_SUPPORTED) {
-                throw e;
-            }
-            // The daemon is of an older release, which the metric for readiness shows.
-            return List.of();
-        }
+        List<Finding> all = findings.monitor(credential);
         Map<String, Long> left = all.stream()
                 .filter(each -> each.due().isPresent())
                 .collect(Collectors.toMap(

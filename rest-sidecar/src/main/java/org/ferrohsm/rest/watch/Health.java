@@ -29,7 +29,7 @@ public final class Health {
     private final LongSupplier nanos;
     private volatile CheckResult last;
 
-    /** {@code report} tells the daemon of the service's deadlines, which fails with a daemon of an earlier release. */
+    /** {@code report} tells the daemon of the service's deadlines. */
     public Health(ServiceOperations service, SealOperations seals, Runnable report, Log log, LongSupplier nanos) {
         this.seals = seals;
         this.service = service;

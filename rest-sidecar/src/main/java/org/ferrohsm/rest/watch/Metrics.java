@@ -255,16 +255,7 @@ public final class Metrics {
     }
 
     private List<GaugeSnapshot> sealGauges(String credential) {
-        List<SealState> seals;
-        try {
-            seals = service.sealStates(credential);
-        } catch (HsmException e) {
-            if (e.fault() != Fault.FUNCTION_NOT_SUPPORTED) {
-                throw e;
-            }
-            // The daemon is of an older release.
-            return List.of();
-        }
+        List<SealState> seals = service.sealStates(credential);
         return List.of(
                 gauges(
                         "seal_ok",

@@ -14,7 +14,7 @@ import org.ferrohsm.core.admin.ProtectionOperations.Standing;
 /** The verdicts on the keys under the quorum of the scraper's token. No label names a key. */
 record ProtectionMetrics(ProtectionOperations protection) {
     List<MetricSnapshot> collect(String credential) {
-        Report report = Report.of(() -> protection.monitor(credential));
+        Report report = protection.monitor(credential);
         GaugeSnapshot.Builder gaps = GaugeSnapshot.builder()
                 .name("ferrohsm_protection_gap")
                 .help("1 for each condition that does not hold for a key under a quorum.");

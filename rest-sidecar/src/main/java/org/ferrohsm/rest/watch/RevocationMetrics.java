@@ -10,22 +10,11 @@ import java.util.function.ToLongFunction;
 import org.ferrohsm.core.admin.AuthorityOperations;
 import org.ferrohsm.core.admin.AuthorityOperations.AuthorityStatus;
 import org.ferrohsm.core.admin.AuthorityOperations.ListInfo;
-import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.fault.HsmException;
 
 /** The revocation lists of the scraper's token. Their label is a digest, which no caller chooses. */
 record RevocationMetrics(AuthorityOperations authorities, Clock clock) {
     List<MetricSnapshot> collect(String credential) {
-        List<AuthorityStatus> all;
-        try {
-            all = authorities.monitor(credential);
-        } catch (HsmException e) {
-            if (e.fault() != Fault.FUNCTION_NOT_SUPPORTED) {
-                throw e;
-            }
-            // The daemon is of an older release.
-            return List.of();
-        }
+        List<AuthorityStatus> all = authorities.monitor(credential);
         List<AuthorityStatus> signed =
                 all.stream().filter(ca -> ca.list().isPresent()).toList();
         return List.of(

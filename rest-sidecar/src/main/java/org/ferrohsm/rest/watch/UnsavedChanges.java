@@ -5,7 +5,6 @@ package org.ferrohsm.rest.watch;
 import java.util.List;
 import java.util.Optional;
 import org.ferrohsm.core.admin.StoreOperations;
-import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.rest.http.Reply;
 import org.ferrohsm.rest.http.Router;
@@ -26,9 +25,7 @@ public record UnsavedChanges(StoreOperations store, Log log) {
             return warning;
         } catch (HsmException e) {
             // The change is made, and must not be reported as failed.
-            return e.fault() == Fault.FUNCTION_NOT_SUPPORTED
-                    ? Optional.empty()
-                    : Optional.of("the change is in force, but the daemon has not said whether it is saved");
+            return Optional.of("the change is in force, but the daemon has not said whether it is saved");
         }
     }
 

@@ -798,8 +798,8 @@ paths:
         - $ref: '#/components/parameters/Id'
         - name: format
           in: query
-          description: The newest format that the reader knows. Format 2 adds the text of a change or a policy. A request for files always has format 3.
-          schema: {type: integer, enum: [1, 2], default: 2}
+          description: It can be left out. The file always has the text of a change or a policy, or the list of files.
+          schema: {type: integer, enum: [2], default: 2}
       responses:
         '200':
           description: The file.

@@ -34,8 +34,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ApprovalsTest extends SiteTest {
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": 1, "default": "allow",
-             "administration": {"approvals": [{"group": "board", "count": 1}]},
+            {"ferrohsm-policy": 3, "version": 1, "default": "allow",
+             "administration": {"except": ["rotate"], "approvals": [{"group": "board", "count": 1}]},
              "rules": [
               {"name": "two", "keys": {"tags": ["two"]}, "operations": ["sign"], "passkeys": "allow",
                "approvals": [{"group": "board", "count": 2}],
@@ -52,6 +52,7 @@ class ApprovalsTest extends SiteTest {
     private Person olga;
     private Web ci;
     private Web eager;
+    private Session user;
 
     @BeforeAll
     void govern() {
@@ -59,6 +60,7 @@ class ApprovalsTest extends SiteTest {
         bob = new Person(site, all, "bob", "board", WebSignature.RS256);
         olga = new Person(site, all, "olga", "board", WebSignature.EdDSA);
         ci = site.client("ci", "*", Right.SIGN, Right.ENCRYPT, Right.DECRYPT);
+        user = site.user("wanda");
         eager = site.client("eager", "*", Right.SIGN);
         approved(() -> site.admin.governance().applyPolicy(site.so, POLICY.getBytes(StandardCharsets.UTF_8)));
         all.post("keys", "{'label':'release','type':'ec:P-256','tags':['two']}").expect(201);
@@ -131,7 +133,7 @@ class ApprovalsTest extends SiteTest {
         assertEquals("aGk=", ci.get(result).text("plaintext"));
         all.get(approve(all.destroy("keys/one-off?version=1"))).expect(204);
         all.post("keys", "{'label':'one-off','type':'aes:256'}").refused(403, "protects the name");
-        KeyOwner owner = new KeyOwner(site, site.user("wanda"));
+        KeyOwner owner = new KeyOwner(site, user);
         approved(() -> owner.apply(KeyOwner.aes("one-off", Template.builder())));
         ci.get(result).refused(404, "destroyed");
     }
@@ -256,7 +258,6 @@ class ApprovalsTest extends SiteTest {
 
     @Test
     void a_key_leaves_and_returns_wrapped_once_each_step_is_approved() {
-        Session user = site.user("walter");
         site.aesKey(user, "one-kek", Cka.CKA_WRAP, Cka.CKA_UNWRAP);
         site.aesKey(user, "one-data", Cka.CKA_ENCRYPT, Cka.CKA_DECRYPT, Cka.CKA_EXTRACTABLE);
         String ciphertext = ci.get(approve(ci.post("keys/one-data/encrypt", "{'plaintext':'aGk='}")))
@@ -298,7 +299,7 @@ class ApprovalsTest extends SiteTest {
         assertEquals(call.get().text("ciphertext"), call.get().text("ciphertext"));
         ci.json("POST", "keys/one-kept/encrypt", "{'plaintext':''}", "Idempotency-Key", "k")
                 .expect(422);
-        site.change(site.user("susan"), "one-kept", Transition.SUSPEND);
+        site.change(user, "one-kept", Transition.SUSPEND);
         call.get().refused(422, "suspended");
     }
 

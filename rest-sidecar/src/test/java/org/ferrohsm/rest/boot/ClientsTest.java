@@ -16,9 +16,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.ferrohsm.core.admin.CallTerms;
 import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.admin.ClientOperations.Right;
-import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
+import org.ferrohsm.core.admin.KeyAction;
+import org.ferrohsm.core.admin.KeyRequest;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -147,8 +149,11 @@ class ClientsTest extends SiteTest {
         all.create("last", "ed25519");
         Application service = site.runtime.newApplication("second", "uid:992", "");
         site.as(service)
-                .service()
-                .perform(all.token(), KeyCall.of(Right.SIGN, "last", 0, new byte[1], new byte[0]), true, "");
+                .clientKeys()
+                .perform(
+                        all.token(),
+                        KeyRequest.of("last", new KeyAction.Sign(new byte[1], KeyAction.Scheme.of("", false, false))),
+                        CallTerms.of("", true));
         site.runtime.closeApplication(service);
         assertEquals("KEY_USE_CLOSE", all.get("audit/records?search=uid:992").text("items/0/operation"));
     }

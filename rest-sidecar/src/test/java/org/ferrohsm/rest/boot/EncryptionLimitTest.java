@@ -8,8 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.ferrohsm.core.admin.CallTerms;
 import org.ferrohsm.core.admin.ClientOperations.Right;
-import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
+import org.ferrohsm.core.admin.KeyAction;
+import org.ferrohsm.core.admin.KeyRequest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -42,11 +44,11 @@ class EncryptionLimitTest extends SiteTest {
             return true;
         });
 
-        KeyCall call = KeyCall.of(Right.ENCRYPT, "busy", 0, new byte[1], new byte[0]);
+        KeyRequest call = KeyRequest.of("busy", new KeyAction.Encrypt(new byte[1], new byte[0], false));
         assertTrue(IntStream.range(0, 2 * ENOUGH)
                 .anyMatch(i -> site.admin
-                                .service()
-                                .perform(client.token(), call, true, "")
+                                .clientKeys()
+                                .perform(client.token(), call, CallTerms.of("", true))
                                 .version()
                         == 2));
 

@@ -3,11 +3,11 @@
 package org.ferrohsm.rest.boot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -27,7 +27,7 @@ import org.ferrohsm.core.admin.IssuerOperations.JwtRequest;
 import org.ferrohsm.core.admin.local.LocalAdministration;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmRuntime;
-import org.ferrohsm.crypto.engine.WebSignature;
+import org.ferrohsm.core.fault.HsmException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,7 +39,7 @@ class FirstServiceTest {
     private static final Path FILES = Path.of("src/test/resources/first-service");
 
     @Test
-    void its_credential_votes_call_and_issuer_still_work(@TempDir Path folder) throws IOException {
+    void its_credential_votes_and_issuer_are_read_and_its_open_call_ends(@TempDir Path folder) throws IOException {
         try (InputStream store = new GZIPInputStream(Files.newInputStream(FILES.resolve("store.db.gz")))) {
             Files.copy(store, folder.resolve("store.db"));
         }
@@ -54,19 +54,18 @@ class FirstServiceTest {
                 config, Clock.fixed(Instant.parse(call.get(0)).plusSeconds(1), ZoneOffset.UTC), () -> 0)) {
             Administration hsm = new LocalAdministration(runtime, runtime.newApplication("test")).operations();
             String token = call.get(1);
-            byte[] signature =
-                    hsm.service().result(token, UUID.fromString(call.get(2))).data();
+            HsmException ended =
+                    assertThrows(HsmException.class, () -> hsm.service().result(token, UUID.fromString(call.get(2))));
+            assertTrue(ended.getMessage().contains("the store has been migrated"), ended.getMessage());
             // Its request was recorded without the key's label.
-            Event use = runtime.events()
-                    .newest(EventFilter.ALL.withKey("release").withTopic(Topic.REQUESTS), 1)
-                    .get(0);
+            List<String> told =
+                    runtime.events().newest(EventFilter.ALL.withKey("release").withTopic(Topic.REQUESTS), 9).stream()
+                            .map(Event::text)
+                            .toList();
             assertTrue(
-                    use.text().matches("\\S+ signed with release, approved by \\S+ and \\S+; checksum [0-9a-f]{64}"),
-                    use.text());
-            byte[] publicKey =
-                    hsm.service().key(token, "release").versions().get(0).publicKey();
-            assertTrue(WebSignature.ES256.verifies(
-                    runtime.engines(), publicKey, "release".getBytes(StandardCharsets.UTF_8), signature));
+                    told.stream().anyMatch(text -> text.matches(".*sign with release, approved by \\S+ and \\S+.*")),
+                    told.toString());
+            assertEquals(1, hsm.service().key(token, "release").versions().size());
             assertEquals(
                     hsm.issuers().find("login").orElseThrow().keys().get(0).kid(),
                     hsm.issuers()

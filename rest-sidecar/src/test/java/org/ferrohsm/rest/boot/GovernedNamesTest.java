@@ -39,8 +39,8 @@ import org.junit.jupiter.api.Test;
 /** Changes to named keys under a policy, and calls that are checked again after they have waited. */
 class GovernedNamesTest extends SiteTest {
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": 1, "default": "allow",
-             "administration": {"approvals": [{"group": "board", "count": 1}], "operations": ["initialise", "rotate", "attributes"]},
+            {"ferrohsm-policy": 3, "version": 1, "default": "allow",
+             "administration": {"approvals": [{"group": "board", "count": 1}]},
              "rules": [
               {"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign", "destroy", "export"],
                "approvals": [{"group": "board", "count": 1}]},
@@ -124,12 +124,14 @@ class GovernedNamesTest extends SiteTest {
     }
 
     @Test
-    void a_policy_warns_of_the_words_that_it_lacks() {
+    void a_policy_warns_of_what_it_excepts() {
         Function<String, String> warnings =
                 text -> PolicyFailures.warnings(site.runtime.governance().check(text.getBytes(StandardCharsets.UTF_8)))
                         .toString();
         assertFalse(warnings.apply(POLICY).contains("rotate"));
-        assertTrue(warnings.apply(POLICY.replace("\"rotate\", ", "")).contains("add \"rotate\""));
+        assertTrue(warnings.apply(
+                        POLICY.replace("\"administration\": {", "\"administration\": {\"except\": [\"rotate\"], "))
+                .contains("remove \"rotate\""));
     }
 
     @Test

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class JobRequestsTest {
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": 1, "default": "allow",
-             "administration": {"approvals": [{"group": "all", "count": 1}]},
+            {"ferrohsm-policy": 3, "version": 1, "default": "allow",
+             "administration": {"except": ["rotate"], "approvals": [{"group": "all", "count": 1}]},
              "rules": [{"name": "release", "keys": {"labels": ["release"]}, "operations": ["sign"], "passkeys": "allow",
                         "run-starter": "deny", "approvals": [{"group": "all", "count": 1}]},
                        {"name": "nightly", "keys": {"labels": ["nightly"]}, "operations": ["sign"],

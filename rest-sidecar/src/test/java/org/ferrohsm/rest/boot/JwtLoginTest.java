@@ -30,11 +30,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.ferrohsm.core.admin.CallTerms;
 import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.IssuerOperations.IssuerSettings;
+import org.ferrohsm.core.admin.KeyAction;
+import org.ferrohsm.core.admin.KeyRequest;
 import org.ferrohsm.core.admin.ServiceOperations.Conditions;
-import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.crypto.engine.WebSignature;
@@ -291,7 +293,7 @@ class JwtLoginTest {
         job.post("keys", "{'label':'release','type':'ec:P-256'}").expect(201);
         Person ann = new Person(site, site.client("reader", "none", Right.REVIEW), "ann", "all", WebSignature.ES256);
         byte[] policy = """
-                {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+                {"ferrohsm-policy": 3, "version": 1, "default": "allow",
                  "administration": {"approvals": [{"group": "all", "count": 1}]},
                  "rules": [{"name": "all", "keys": {"labels": ["*"]}, "operations": ["sign"],
                             "approvals": [{"group": "all", "count": 1}]}]}
@@ -326,10 +328,13 @@ class JwtLoginTest {
                 .clients()
                 .createCredential(site.so, "ci", false, 1, Optional.empty())
                 .secret();
-        KeyCall call = KeyCall.of(Right.SIGN, "release", 0, new byte[1], new byte[0]);
+        KeyRequest call =
+                KeyRequest.of("release", new KeyAction.Sign(new byte[1], KeyAction.Scheme.of("", false, false)));
         HsmException refusal = assertThrows(
                 HsmException.class,
-                () -> site.admin.clientKeys().call(token, call, Optional.empty(), Conditions.NONE, "", "acme/app"));
+                () -> site.admin
+                        .clientKeys()
+                        .perform(token, call, new CallTerms(Optional.empty(), Conditions.NONE, "", "acme/app", true)));
         assertEquals("the client ci cannot state its own origin", refusal.getMessage());
     }
 

@@ -21,11 +21,13 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentVerifierProviderBuilder;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequest;
+import org.ferrohsm.core.admin.CallTerms;
+import org.ferrohsm.core.admin.ClientKeyOperations;
 import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.admin.KeyAction;
 import org.ferrohsm.core.admin.KeyOperations.Transition;
-import org.ferrohsm.core.admin.ServiceOperations;
+import org.ferrohsm.core.admin.KeyRequest;
 import org.ferrohsm.core.admin.ServiceOperations.CallResult;
-import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.session.Session;
@@ -83,17 +85,21 @@ class KeyChangesTest extends SiteTest {
         all.create("busy", "aes:256");
         CompletableFuture<Void> rotations = CompletableFuture.runAsync(() -> IntStream.range(0, 6)
                 .forEach(i -> all.post("keys/busy/rotate", "").expect(200)));
-        ServiceOperations service = site.admin.service();
+        ClientKeyOperations service = site.admin.clientKeys();
         while (!rotations.isDone()) {
             CallResult sealed = service.perform(
-                    all.token(), KeyCall.of(Right.ENCRYPT, "busy", 0, new byte[3], new byte[0]), true, "");
+                    all.token(),
+                    KeyRequest.of("busy", new KeyAction.Encrypt(new byte[3], new byte[0], false)),
+                    CallTerms.of("", true));
             assertEquals(
                     3,
                     service.perform(
                                     all.token(),
-                                    KeyCall.of(Right.DECRYPT, "busy", sealed.version(), sealed.data(), new byte[0]),
-                                    true,
-                                    "")
+                                    KeyRequest.of(
+                                            "busy",
+                                            sealed.version(),
+                                            new KeyAction.Decrypt(sealed.data(), new byte[0], false)),
+                                    CallTerms.of("", true))
                             .data()
                             .length);
         }

@@ -12,8 +12,6 @@ import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.KeyAction.Configure;
 import org.ferrohsm.core.admin.KeyAction.Edit;
 import org.ferrohsm.core.admin.KeyRequest;
-import org.ferrohsm.core.admin.ServiceOperations.Conditions;
-import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
 import org.ferrohsm.core.fault.Fault;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,24 +109,6 @@ class KeyStatesApiTest extends SiteTest {
         site.client("other-" + action, "x*", right)
                 .post("keys/for-" + action + "/state", "{'action':'%s'}", action)
                 .expect(404);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"SUSPEND, RETIRE all", "SUSPEND, ''", "EDIT, TRASH all", "DESTROY, PURGE", "EDIT, COMPROMISE"})
-    void the_daemon_refuses_a_transition_that_comes_with_another_right(Right right, String transition) {
-        String label = "own-" + right + transition.length();
-        all.create(label, "ed25519");
-        Site.assertFault(
-                Fault.ARGUMENTS_BAD,
-                () -> site.admin
-                        .clientKeys()
-                        .call(
-                                all.token(),
-                                KeyCall.change(right, label, transition),
-                                Optional.empty(),
-                                Conditions.NONE,
-                                "",
-                                ""));
     }
 
     @Test

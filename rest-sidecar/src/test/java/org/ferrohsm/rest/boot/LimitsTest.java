@@ -14,9 +14,11 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.ferrohsm.core.admin.ClientKeyOperations;
 import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.IssuerOperations.IssuerSettings;
+import org.ferrohsm.core.admin.KeyUsage;
 import org.ferrohsm.core.admin.ServiceOperations;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.quota.Quota;
@@ -39,13 +41,18 @@ class LimitsTest {
                 modest.get("whoami").expect(200);
             }
 
-            ServiceOperations limited = site.as(site.runtime.newApplication(
+            ClientKeyOperations limited = site.as(site.runtime.newApplication(
                             new Caller("uid:991", 1, "serve", Caller.Privilege.CLIENT),
                             new Quota("uid:991", 1 << 30, 20_000, false),
                             ""))
-                    .service();
-            BiConsumer<Web, String> create = (client, label) -> limited.createKey(
-                    client.token(), label, "aes:256", false, true, List.of(), ServiceOperations.Conditions.NONE);
+                    .clientKeys();
+            BiConsumer<Web, String> create = (client, label) -> limited.create(
+                    client.token(),
+                    label,
+                    "aes:256",
+                    List.of(KeyUsage.DECRYPT),
+                    List.of(),
+                    ServiceOperations.Conditions.NONE);
             Site.assertFault(
                     Fault.DEVICE_MEMORY, () -> IntStream.range(0, 10).forEach(i -> create.accept(greedy, "k" + i)));
             create.accept(modest, "m0");

@@ -7,11 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.admin.CallTerms;
+import org.ferrohsm.core.admin.KeyAction;
+import org.ferrohsm.core.admin.KeyRequest;
 import org.ferrohsm.core.admin.ServiceOperations;
-import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
 import org.ferrohsm.core.admin.ServiceOperations.KeyFilter;
 import org.junit.jupiter.api.Test;
 
@@ -31,13 +34,16 @@ class ManyVersionsTest extends SiteTest {
         ServiceOperations service = site.admin.service();
         KeyOwner owner = new KeyOwner(site, site.user(name));
         IntStream.rangeClosed(1, versions).forEach(number -> owner.rawKey(name, number));
-        service.addVersion(all.token(), name);
+        Consumer<KeyAction> change = action ->
+                site.admin.clientKeys().perform(all.token(), KeyRequest.of(name, action), CallTerms.of("", true));
+        change.accept(new KeyAction.Rotate(false));
         return Stream.<Runnable>of(
-                        () -> service.addVersion(all.token(), name),
+                        () -> change.accept(new KeyAction.Rotate(false)),
                         () -> service.keys(all.token(), new KeyFilter("", name, "", ""), 0, 100),
-                        () -> service.retireBelow(all.token(), name, versions),
-                        () -> service.perform(all.token(), KeyCall.configure(name, -1, versions, -1), false, ""),
-                        () -> service.perform(all.token(), KeyCall.below(Right.DESTROY, name, versions), true, ""))
+                        () -> change.accept(new KeyAction.RetireBelow(versions)),
+                        () -> change.accept(new KeyAction.Configure(
+                                Optional.empty(), Optional.of((long) versions), Optional.empty())),
+                        () -> change.accept(new KeyAction.DestroyBelow(versions)))
                 .map(ManyVersionsTest::allocatedBy)
                 .toList();
     }

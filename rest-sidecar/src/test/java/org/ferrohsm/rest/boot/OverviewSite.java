@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A new site for each test, with two approvers and a policy that {@link #govern} puts in force. */
 abstract class OverviewSite {
     static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": 1, "default": "allow",
-             "administration": {"approvals": [{"group": "board", "count": 1}], "operations": ["initialise", "rotate", "attributes"]},
+            {"ferrohsm-policy": 3, "version": 1, "default": "allow",
+             "administration": {"approvals": [{"group": "board", "count": 1}]},
              "rules": [
               {"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign"], "approvals": [{"group": "board", "count": 2}]},
               {"name": "keep", "keys": {"tags": ["release"]}, "operations": ["destroy", "export"], "effect": "deny"},

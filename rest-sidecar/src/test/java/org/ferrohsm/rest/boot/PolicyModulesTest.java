@@ -36,8 +36,8 @@ class PolicyModulesTest extends SiteTest {
         ann = new Person(site, all, "ann", "board", WebSignature.ES256);
         byte[] module = Wasm.example("payment");
         byte[] policy = """
-                {"ferrohsm-policy": 1, "version": 1, "default": "allow",
-                 "administration": {"approvals": [{"group": "board", "count": 1}]},
+                {"ferrohsm-policy": 3, "version": 1, "default": "allow",
+                 "administration": {"except": ["rotate"], "approvals": [{"group": "board", "count": 1}]},
                  "rules": [{"name": "pay", "keys": {"tags": ["pay"]}, "operations": ["sign", "encrypt"],
                             "module": {"sha256": "%s", "sees-data": 100, "approvals": [{"group": "board", "count": 1}]}},
                            {"name": "out", "keys": {"tags": ["pay"]}, "operations": ["decapsulate", "export"]}]}

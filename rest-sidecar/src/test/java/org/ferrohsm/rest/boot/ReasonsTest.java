@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class ReasonsTest extends SiteTest {
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": 1, "default": "allow",
-             "administration": {"approvals": [{"group": "board", "count": 1}], "operations": ["rotate"]},
+            {"ferrohsm-policy": 3, "version": 1, "default": "allow",
+             "administration": {"approvals": [{"group": "board", "count": 1}]},
              "rules": [
               {"name": "guarded", "keys": {"tags": ["guarded"]}, "operations": ["sign", "destroy", "derive", "decrypt"],
                "approvals": [{"group": "board", "count": 1}], "decide-within": "PT10M"},

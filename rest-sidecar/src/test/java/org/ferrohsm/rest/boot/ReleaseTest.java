@@ -39,8 +39,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The service as a guardian, under a policy. A key in this process stands for the TPM; make attested uses swtpm. */
 class ReleaseTest extends SiteTest {
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": 1, "default": "allow",
-             "administration": {"approvals": [{"group": "board", "count": 1}]},
+            {"ferrohsm-policy": 3, "version": 1, "default": "allow",
+             "administration": {"except": ["rotate"], "approvals": [{"group": "board", "count": 1}]},
              "rules": [{"name": "start", "keys": {"labels": ["watched"]}, "operations": ["decrypt"],
                         "approvals": [{"group": "board", "count": 1}]}]}
             """;

@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class RoundTripsTest {
     private static final String POLICY = """
-            {"ferrohsm-policy": 2, "version": 1, "default": "allow",
+            {"ferrohsm-policy": 3, "version": 1, "default": "allow",
              "administration": {"approvals": [{"group": "officers", "count": 1}]},
              "rules": [{"name": "keep", "keys": {"labels": ["signer"]}, "operations": ["destroy", "export"], "effect": "deny"},
                        {"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign"],

@@ -59,7 +59,7 @@ class TransitNamesTest {
     private void govern() {
         Person ann = new Person(site, all, "ann", "board", WebSignature.ES256);
         byte[] policy = """
-                {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+                {"ferrohsm-policy": 3, "version": 1, "default": "allow",
                  "rules": [{"name": "few", "keys": {"tags": ["few"]}, "operations": ["sign"], "total": 2}],
                  "administration": {"approvals": [{"group": "board", "count": 1}]}}
                 """.getBytes(StandardCharsets.UTF_8);

@@ -17,12 +17,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.ferrohsm.core.admin.CallTerms;
+import org.ferrohsm.core.admin.ClientKeyOperations;
 import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.admin.KeyAction;
 import org.ferrohsm.core.admin.KeyOperations.Transition;
+import org.ferrohsm.core.admin.KeyRequest;
 import org.ferrohsm.core.admin.NamedChange;
 import org.ferrohsm.core.admin.NamedChange.Target;
-import org.ferrohsm.core.admin.ServiceOperations;
-import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
 import org.ferrohsm.core.admin.local.LocalAdministration;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmRuntime;
@@ -44,8 +46,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class TransitSettingsTest {
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": 1, "default": "allow",
-             "administration": {"approvals": [{"group": "board", "count": 1}], "operations": ["rotate"]},
+            {"ferrohsm-policy": 3, "version": 1, "default": "allow",
+             "administration": {"approvals": [{"group": "board", "count": 1}]},
              "rules": [{"name": "ask", "keys": {"labels": ["ask"]}, "operations": ["decrypt"], "approvals": [{"group": "board", "count": 1}]},
                        {"name": "twice", "keys": {"labels": ["twice"]}, "operations": ["encrypt"], "total": 2}]}
             """;
@@ -164,22 +166,23 @@ class TransitSettingsTest {
         try (Site first = new Site(folder, settings);
                 HsmRuntime other = HsmRuntime.open(
                         HsmConfig.of(ConfigValues.load(environment, settings)), first.clock, () -> 0L)) {
-            ServiceOperations second = new LocalAdministration(other, other.newApplication("second"))
+            ClientKeyOperations second = new LocalAdministration(other, other.newApplication("second"))
                     .operations()
-                    .service();
+                    .clientKeys();
             Web web = first.client("all", "*", Right.values());
             web.post("/v1/transit/keys/timed", "{'auto_rotate_period':'1h'}").expect(200);
-            KeyCall call = KeyCall.of(Right.ENCRYPT, "timed", 0, new byte[1], new byte[0]);
-            byte[] old = second.perform(web.token(), call, false, "").data();
+            KeyRequest call = KeyRequest.of("timed", new KeyAction.Encrypt(new byte[1], new byte[0], false));
+            CallTerms terms = CallTerms.of("", false);
+            byte[] old = second.perform(web.token(), call, terms).data();
             for (int version = 2; version <= 6; version++) {
                 first.pass(Duration.ofMinutes(61));
                 CompletableFuture<Long> racing = CompletableFuture.supplyAsync(
-                        () -> second.perform(web.token(), call, false, "").version(), task -> new Thread(task).start());
+                        () -> second.perform(web.token(), call, terms).version(), task -> new Thread(task).start());
                 assertEquals(
                         version,
                         first.admin
-                                .service()
-                                .perform(web.token(), call, false, "")
+                                .clientKeys()
+                                .perform(web.token(), call, terms)
                                 .version());
                 assertEquals(version, racing.join());
             }
@@ -188,7 +191,9 @@ class TransitSettingsTest {
             Site.assertFault(
                     Fault.KEY_FUNCTION_NOT_PERMITTED,
                     () -> second.perform(
-                            web.token(), KeyCall.of(Right.DECRYPT, "timed", 1, old, new byte[0]), false, ""));
+                            web.token(),
+                            KeyRequest.of("timed", 1, new KeyAction.Decrypt(old, new byte[0], false)),
+                            terms));
         }
     }
 

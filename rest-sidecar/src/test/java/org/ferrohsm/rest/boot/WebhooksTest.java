@@ -36,6 +36,7 @@ import org.ferrohsm.core.admin.WebhookOperations.Message;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.approval.Verdict;
+import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.engine.WebSignature;
 import org.ferrohsm.rest.http.Json;
 import org.junit.jupiter.api.AfterEach;
@@ -47,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class WebhooksTest {
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+            {"ferrohsm-policy": 3, "version": 1, "default": "allow",
              "administration": {"approvals": [{"group": "board", "count": 1}]},
              "rules": [{"name": "two", "keys": {"tags": ["two"]}, "operations": ["sign"],
                         "approvals": [{"group": "board", "count": 2}],
@@ -236,6 +237,7 @@ class WebhooksTest {
 
     @Test
     void a_webhook_begins_with_its_own_addition_and_tells_emergencies() throws IOException {
+        Session sue = site.user("sue");
         add("json");
         assertTrue(
                 String.join("|", told(send())).matches("change.made [^|]*add the webhook json[^|]*"),
@@ -246,7 +248,7 @@ class WebhooksTest {
         ann.vote(request, Verdict.APPROVE);
         all.post("keys/release/sign", "{'data':'fire'}").expect(200);
         all.create("data", "aes:256");
-        site.change(site.user("sue"), "data", Transition.SUSPEND);
+        site.change(sue, "data", Transition.SUSPEND);
 
         assertEquals(
                 List.of(

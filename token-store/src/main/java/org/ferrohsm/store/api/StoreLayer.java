@@ -4,7 +4,6 @@ package org.ferrohsm.store.api;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -57,11 +56,6 @@ public abstract class StoreLayer implements TokenStore {
     }
 
     @Override
-    public List<String> olderNodes() {
-        return raw.olderNodes();
-    }
-
-    @Override
     public void discardOldRows() {
         raw.discardOldRows();
     }
@@ -94,6 +88,21 @@ public abstract class StoreLayer implements TokenStore {
     @Override
     public void close() {
         raw.close();
+    }
+
+    @Override
+    public boolean needsMigration() {
+        return raw.needsMigration();
+    }
+
+    @Override
+    public Optional<Path> copyBeforeMigration() {
+        return raw.copyBeforeMigration();
+    }
+
+    @Override
+    public boolean isReadOnly() {
+        return raw.isReadOnly();
     }
 
     @Override

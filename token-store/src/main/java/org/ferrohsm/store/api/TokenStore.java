@@ -5,7 +5,6 @@ package org.ferrohsm.store.api;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -123,17 +122,27 @@ public interface TokenStore extends AutoCloseable {
     /** After many rows were deleted: if the volume is nearly full, gives their space back to it. Not to be called inside a transaction. */
     default void reclaimSpace() {}
 
+    /** Whether the store has an earlier format than this release writes. Only a SQLite store can be opened like that. */
+    default boolean needsMigration() {
+        return false;
+    }
+
+    /** The copy that a migration has made of the store, until somebody deletes it. */
+    default Optional<Path> copyBeforeMigration() {
+        return Optional.empty();
+    }
+
+    /** Whether this is a private copy of a store that cannot be written, in which only the use of keys is recorded. */
+    default boolean isReadOnly() {
+        return false;
+    }
+
     /** Facts for an operator, as texts, numbers and lists of texts. */
     default Map<String, Object> status() {
         return Map.of();
     }
 
-    /** The connected nodes of release 1.1.0 or earlier, each with its process id. Only a shared store knows them. */
-    default List<String> olderNodes() {
-        return List.of();
-    }
-
-    /** Whether a node has marked a shared store as having lost commits. Nodes of release 1.1.0 and earlier refuse such a store. */
+    /** Whether a node has marked a shared store as having lost commits. */
     default boolean isMarkedLost() {
         return false;
     }

@@ -39,7 +39,7 @@ import org.ferrohsm.store.api.StoreWriter;
  * Declares each kind of entry in a store (docs/spec/entries.md). The checks against the log, the rotation of the root key, backups and
  * recovery all treat an entry as its row says.
  *
- * <p>A star in a name stands for any text, and the first row that matches counts. Nodes of two releases can share a store, so a row's
+ * <p>A star in a name stands for any text, and the first row that matches counts. Stored hash trees and backups depend on it, so a row's
  * treatment must not change after its release.
  */
 public enum EntryKind {
@@ -51,7 +51,7 @@ public enum EntryKind {
     POLICY_MODULE(TOKEN, "governance/module/*", IN_BOOK, GOVERNANCE_KEY, WRAPPED, SAVED, BINARY),
     REQUEST(TOKEN, "governance/request/*", IN_BOOK, GOVERNANCE_KEY, WRAPPED, SAVED, CBOR),
     COUNT_PAGE(TOKEN, "governance/counts/*", IN_BOOK, NONE, WRAPPED, SAVED, BINARY),
-    // The book of version 1 has these rows. Released nodes also have them in the tree of entries, so they must stay
+    // The book of version 1 has these rows. Stored trees of entries have them too, so they must stay
     // DECIDES.
     OLD_COUNT(TOKEN, "governance/count/*", DECIDES, GOVERNANCE_KEY, WRAPPED, SAVED, BINARY),
     SERVICE_ROW(TOKEN, "governance/service/*", IN_BOOK, GOVERNANCE_KEY, WRAPPED, SAVED, BINARY),
@@ -78,7 +78,7 @@ public enum EntryKind {
     DESTROYED_KEY(TOKEN, "destroyed/*", DECIDES, TOKEN_KEY, WRAPPED, RECOVERED, BINARY),
     KEY_STATE_STAMP(TOKEN, "lifecycle/stamp", DECIDES, NONE, WRAPPED, SAVED, BINARY),
     JOBS(TOKEN, "lifecycle/jobs/*", DECIDES, TOKEN_KEY, WRAPPED, SAVED, CBOR),
-    // Nothing depends on it, but released nodes have it in the tree of entries.
+    // Nothing depends on it, but stored trees of entries have it.
     OPENPGP_EXPIRIES(TOKEN, "openpgp/expiries", DECIDES, NONE, WRAPPED, RECOVERED, TEXT),
     OPENPGP(TOKEN, "openpgp/*", DECIDES, TOKEN_KEY, WRAPPED, RECOVERED, CBOR),
     DELETABLE(TOKEN, "deletable/*", DECIDES, NONE, WRAPPED, SAVED, BINARY),
@@ -151,7 +151,7 @@ public enum EntryKind {
 
     /** What depends on an entry, and what shows that it was not removed or replaced by an older one. */
     public enum Trust {
-        /** It decides what is allowed. Under version 2 of the policy, it is compared with a digest that the log records. */
+        /** It decides what is allowed. Under a policy, it is compared with a digest that the log records. */
         DECIDES,
         /** It decides, and the token's governance book has its digest. */
         IN_BOOK,
@@ -254,7 +254,7 @@ public enum EntryKind {
         return Optional.empty();
     }
 
-    /** Whether version 2 of the policy covers an entry. It covers a token's unknown entries too, so a missing row opens no gap. */
+    /** Whether a policy covers an entry. It covers a token's unknown entries too, so a missing row opens no gap. */
     public static boolean isCovered(UUID scope, String name) {
         return !scope.equals(Scopes.STORE)
                 && of(scope, name).map(kind -> kind.trust == DECIDES).orElse(true);

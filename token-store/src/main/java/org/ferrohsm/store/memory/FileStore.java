@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FileStore extends SnapshotStore {
     public static final String SCHEME = "tokenfile:";
-    public static final int VERSION = 1;
+    public static final int VERSION = 2;
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);

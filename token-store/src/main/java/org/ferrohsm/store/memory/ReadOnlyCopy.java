@@ -73,6 +73,11 @@ public final class ReadOnlyCopy extends SnapshotStore {
     }
 
     @Override
+    public boolean isReadOnly() {
+        return true;
+    }
+
+    @Override
     public String location() {
         return location;
     }

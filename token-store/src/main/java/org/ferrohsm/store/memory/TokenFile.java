@@ -75,7 +75,9 @@ record TokenFile(FileChannel file) {
         if (header.getLong() != MAGIC) {
             throw new FormatException("is no token file");
         }
-        if (header.getInt() != FileStore.VERSION) {
+        // Version 1 differs only in its number, which keeps release 1 out of the file from its next commit on.
+        int version = header.getInt();
+        if (version < 1 || version > FileStore.VERSION) {
             throw new FormatException("is damaged, or from a later release of FerroHSM");
         }
         long start = header.getLong();

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.ferrohsm.store.api.Migration;
 import org.ferrohsm.store.api.StoreReader;
 
@@ -17,25 +17,19 @@ public final class PostgresMaintenance {
             WHERE locktype = 'advisory' AND classid = ?::oid AND objid = hashtext(?)::oid AND datname = current_database()
                 AND application_name <> current_setting('application_name') ORDER BY 1""";
 
-    private static final String OLDER_NODES = """
-            SELECT substr(application_name, length('ferrohsm ') + 1) FROM pg_locks JOIN pg_stat_activity USING (pid)
-            WHERE locktype = 'advisory' AND mode = 'ShareLock' AND classid IN (?::oid, ?::oid) AND objid = hashtext(?)::oid
-                AND datname = current_database()
-            GROUP BY application_name HAVING bool_and(classid = ?::oid) ORDER BY 1""";
-
     private PostgresMaintenance() {}
 
     /** See {@link org.ferrohsm.store.Stores#migrate}. */
-    public static Migration migrate(String url, List<String> roles, Consumer<StoreReader> beforeUpgrade) {
+    public static Migration migrate(String url, List<String> roles, Predicate<StoreReader> beforeUpgrade) {
         return migrate(Schema.CURRENT, PostgresUrl.parse(url), roles, beforeUpgrade);
     }
 
-    static Migration migrate(Schema schema, PostgresUrl url, List<String> roles, Consumer<StoreReader> beforeUpgrade) {
+    static Migration migrate(Schema schema, PostgresUrl url, List<String> roles, Predicate<StoreReader> beforeUpgrade) {
         try (Session session = connect(url)) {
             Migration done = schema.migrate(
                     session,
                     url,
-                    () -> beforeUpgrade.accept(new PostgresWriter(url, session, new WriteBuffer(new RowCache()), 0)));
+                    () -> beforeUpgrade.test(new PostgresWriter(url, session, new WriteBuffer(new RowCache()), 0)));
             roles.forEach(role -> Schema.grant(session, url, role));
             return done;
         }
@@ -74,21 +68,12 @@ public final class PostgresMaintenance {
                 url.needsStandby()
                         ? text(session, "SHOW synchronous_standby_names")
                         : url.failsOver() ? "replicated storage" : "not required");
-        status.put(
-                "nodes",
-                session.query(Timeouts.STATEMENT, OTHER_NODES, row -> row.getString(1), Schema.IN_USE, url.schema()));
+        status.put("nodes", otherNodes(session, url));
         return status;
     }
 
-    static List<String> olderNodes(Session session, PostgresUrl url) {
-        return session.query(
-                Timeouts.STATEMENT,
-                OLDER_NODES,
-                row -> row.getString(1),
-                Schema.IN_USE,
-                Schema.AFTER_1_1,
-                url.schema(),
-                Schema.IN_USE);
+    static List<String> otherNodes(Session session, PostgresUrl url) {
+        return session.query(Timeouts.STATEMENT, OTHER_NODES, row -> row.getString(1), Schema.IN_USE, url.schema());
     }
 
     private static String text(Session session, String sql) {

@@ -3,7 +3,6 @@
 package org.ferrohsm.store.postgres;
 
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -195,12 +194,6 @@ public final class PostgresStore implements TokenStore {
     public Map<String, Object> status() {
         requireOpen();
         return readers.use(session -> PostgresMaintenance.status(session, url));
-    }
-
-    @Override
-    public List<String> olderNodes() {
-        requireOpen();
-        return readers.use(session -> PostgresMaintenance.olderNodes(session, url));
     }
 
     @Override

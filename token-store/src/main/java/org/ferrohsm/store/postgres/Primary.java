@@ -86,15 +86,10 @@ final class Primary {
     /** A new session. The first one creates the store if there is none. */
     Session connect(Duration silence) {
         return connector.connect(silence, session -> {
-            session.execute(
-                    "SELECT pg_advisory_lock_shared(?, hashtext(?)), pg_advisory_lock_shared(?, hashtext(?))",
-                    Schema.AFTER_1_1,
-                    url.schema(),
-                    Schema.IN_USE,
-                    url.schema());
+            session.execute("SELECT pg_advisory_lock_shared(?, hashtext(?))", Schema.IN_USE, url.schema());
             int format = Schema.storedFormat(session, url);
             if (format == 0 && history.latest() == null) {
-                format = Schema.CURRENT.migrate(session, url, () -> {}).to();
+                format = Schema.CURRENT.migrate(session, url, () -> false).to();
             }
             Schema.CURRENT.requireFormat(format, session.host());
             awaitTakeover(session);

@@ -3,6 +3,7 @@
 package org.ferrohsm.store.postgres;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.ferrohsm.store.api.Migration;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreException.Kind;
@@ -18,11 +19,9 @@ record Schema(List<String> steps) {
 
     private static final int MIGRATING = IN_USE + 1;
 
-    /** Shared as well by every session of a node after release 1.1.0. */
-    static final int AFTER_1_1 = IN_USE + 2;
-
     /** Indexes are partial so that the planner can only use them for the queries that name their column. */
-    static final Schema CURRENT = new Schema(List.of("""
+    static final Schema CURRENT = new Schema(List.of(
+            """
             CREATE TABLE state (
                 one boolean PRIMARY KEY DEFAULT true CHECK (one),
                 format int NOT NULL DEFAULT 0,
@@ -61,7 +60,10 @@ record Schema(List<String> steps) {
             CREATE INDEX ON object (token, subject, position) WHERE subject IS NOT NULL;
             CREATE INDEX ON object (token, key_type, position) WHERE key_type IS NOT NULL;
             CREATE INDEX ON object (token, object_class, position) WHERE object_class IS NOT NULL;
-            CREATE TABLE audit (seq bigint PRIMARY KEY CHECK (seq >= 0), record bytea NOT NULL, mac bytea NOT NULL)"""));
+            CREATE TABLE audit (seq bigint PRIMARY KEY CHECK (seq >= 0), record bytea NOT NULL, mac bytea NOT NULL)""",
+            // Format 2 has the same tables. Its number keeps the nodes of release 1 out, and the first node migrates
+            // the tokens.
+            "SELECT 2"));
 
     int format() {
         return steps.size();
@@ -92,17 +94,20 @@ record Schema(List<String> steps) {
     /**
      * Applies all missing steps in one transaction. After a failure the caller has to close the session.
      *
-     * @param beforeUpgrade may refuse, by throwing, to change a store that already exists
+     * @param beforeUpgrade says whether to change a store that already exists
      */
-    Migration migrate(Session session, PostgresUrl url, Runnable beforeUpgrade) {
+    Migration migrate(Session session, PostgresUrl url, BooleanSupplier beforeUpgrade) {
         session.execute("BEGIN; SELECT pg_advisory_xact_lock(?, hashtext(?))", MIGRATING, url.schema());
         int stored = storedFormat(session, url);
         if (stored >= format()) {
             requireFormat(stored, session.host());
         } else {
             if (stored > 0) {
+                if (!beforeUpgrade.getAsBoolean()) {
+                    session.execute("ROLLBACK");
+                    return new Migration(stored, stored);
+                }
                 excludeNodes(session, url);
-                beforeUpgrade.run();
             } else if (!exists(session, "pg_namespace WHERE nspname = ?", url)) {
                 session.execute("CREATE SCHEMA \"" + url.schema() + "\"");
             }
@@ -124,12 +129,15 @@ record Schema(List<String> steps) {
                     IN_USE,
                     url.schema());
         } catch (StoreException e) {
-            throw e.kind() == Kind.BUSY
-                    ? new StoreException(
-                            Kind.BUSY,
-                            "The store " + url.text() + " is in use; stop the nodes that `ferrohsm store status` lists",
-                            e)
-                    : e;
+            if (e.kind() != Kind.BUSY) {
+                throw e;
+            }
+            session.execute("ROLLBACK");
+            throw new StoreException(
+                    Kind.BUSY,
+                    "The store " + url.text() + " is in use; stop these nodes: "
+                            + String.join(", ", PostgresMaintenance.otherNodes(session, url)),
+                    e);
         }
     }
 

@@ -194,7 +194,7 @@ final class Database {
     private void check(Session session) {
         try {
             int application = session.value("PRAGMA application_id", row -> row.getInt(1));
-            int version = session.value("PRAGMA user_version", row -> row.getInt(1));
+            int version = SqliteMigration.formatOf(session);
             if (application != Schema.APPLICATION_ID) {
                 throw new StoreException(
                         Kind.DAMAGED, "The file " + file + " is another program's database; choose another path", null);

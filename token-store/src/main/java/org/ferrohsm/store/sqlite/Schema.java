@@ -4,14 +4,14 @@ package org.ferrohsm.store.sqlite;
 
 import java.util.List;
 
-/** The tables. A change that needs other statements is a new version with a step from the one before. */
+/** The tables. {@link SqliteMigration} leads here from the version before. */
 final class Schema {
     /** {@code FHSM}: marks the file as ours. */
     static final int APPLICATION_ID = 0x4648534D;
 
-    static final int VERSION = 1;
+    static final int VERSION = 2;
 
-    /** With a rowid, so that the index which finds a row has no values in it. See {@link EntryTable} for older stores. */
+    /** With a rowid, so that the index which finds a row has no values in it. */
     static final String ENTRY = """
             CREATE TABLE entry (
               scope BLOB NOT NULL CHECK (length(scope) = 16),

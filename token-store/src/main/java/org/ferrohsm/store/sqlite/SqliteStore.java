@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.ferrohsm.store.api.Migration;
 import org.ferrohsm.store.api.ReserveUse;
 import org.ferrohsm.store.api.StoreException;
@@ -35,6 +36,7 @@ public final class SqliteStore implements TokenStore {
     private final Database database;
     private final RevisionBell bell;
     private final OpenFile bellFile;
+    private final int format;
     private final SessionPool readers;
     private final ThreadTransaction transaction = new ThreadTransaction();
 
@@ -71,6 +73,7 @@ public final class SqliteStore implements TokenStore {
         this.bell = bell;
         this.bellFile = OpenFile.at(BellTower.fileOf(database));
         this.writer = writer;
+        this.format = SqliteMigration.formatOf(writer);
         this.file = OpenFile.at(database.file());
         this.oldRows = new OldRows(database);
         this.reserve = new Reserve(database);
@@ -96,7 +99,7 @@ public final class SqliteStore implements TokenStore {
                 writer = database.openWriter();
                 bell = tower.find(writer).orElseThrow(() -> lostAgain(database));
             }
-            EntryTable.rebuildIfQuick(database, writer);
+
             return new SqliteStore(database, bell, writer);
         } catch (RuntimeException e) {
             writer.close();
@@ -104,11 +107,17 @@ public final class SqliteStore implements TokenStore {
         }
     }
 
-    /** Creates the store if there is none, and rebuilds an old {@link EntryTable} of any size. SQLite stores have had only one format. */
-    public static Migration migrate(Path file) {
-        int before = Files.exists(file) ? Schema.VERSION : 0;
-        open(file).close();
-        EntryTable.rebuild(Database.at(file));
+    /** See {@link org.ferrohsm.store.Stores#migrate}. */
+    public static Migration migrate(Path file, Predicate<StoreReader> beforeUpgrade) {
+        boolean isNew = Files.notExists(file);
+        int before;
+        try (SqliteStore store = open(file)) {
+            before = store.format;
+            if (!store.needsMigration() || !store.read(beforeUpgrade::test)) {
+                return new Migration(isNew ? 0 : before, before);
+            }
+        }
+        new SqliteMigration(Database.at(file)).run();
         return new Migration(before, Schema.VERSION);
     }
 
@@ -129,7 +138,17 @@ public final class SqliteStore implements TokenStore {
 
     @Override
     public Map<String, Object> status() {
-        return Map.of("format", Schema.VERSION);
+        return Map.of("format", format);
+    }
+
+    @Override
+    public boolean needsMigration() {
+        return format < Schema.VERSION;
+    }
+
+    @Override
+    public Optional<Path> copyBeforeMigration() {
+        return new SqliteMigration(database).copy();
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.IndexColumn;
 import org.ferrohsm.store.api.ObjectRow;
@@ -64,7 +65,8 @@ class TokenFileFuzzTest {
     }
 
     @Test
-    void version_1_is_written_as_in_the_golden_file(@TempDir Path folder) throws IOException {
+    void version_2_differs_from_the_golden_file_of_version_1_only_in_its_number(@TempDir Path folder)
+            throws IOException {
         MemoryStore store = new MemoryStore();
         UUID object = new UUID(3, 4);
         List<Consumer<StoreWriter>> commits = List.of(
@@ -89,6 +91,11 @@ class TokenFileFuzzTest {
                 frames = new TokenFile(channel).append(frames, Differences.encode(before, store.committed));
             }
         }
-        assertArrayEquals(Files.readAllBytes(GOLDEN), Files.readAllBytes(file));
+        ByteBuffer expected = ByteBuffer.wrap(Files.readAllBytes(GOLDEN));
+        assertEquals(1, expected.getInt(8));
+        CRC32C header = new CRC32C();
+        header.update(new byte[4]);
+        header.update(expected.putInt(8, 2).array(), 0, 28);
+        assertArrayEquals(expected.putInt(28, (int) header.getValue()).array(), Files.readAllBytes(file));
     }
 }

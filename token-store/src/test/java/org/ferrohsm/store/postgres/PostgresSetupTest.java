@@ -18,7 +18,7 @@ import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ferrohsm.store.StoreCopy;
 import org.ferrohsm.store.Stores;
@@ -103,7 +103,7 @@ class PostgresSetupTest extends OnPostgres {
     void a_granted_role_can_append_audit_records_but_not_delete_them() {
         String limited = server.asNewRole(url, "node");
         assertRefused("store migrate --grant", () -> open(limited));
-        assertEquals(new Migration(0, 1), Stores.migrate(url, List.of("node"), tx -> {}));
+        assertEquals(new Migration(0, 2), Stores.migrate(url, List.of("node"), tx -> true));
         TokenStore node = open(limited);
         node.write(writer -> {
             writer.appendAudit(Samples.audit(0));
@@ -121,9 +121,9 @@ class PostgresSetupTest extends OnPostgres {
     @Test
     void a_missing_role_is_created_once_and_gets_each_new_password() throws IOException {
         Path first = Files.writeString(folder.resolve("first"), "it's $1 \\ ü\r\n");
-        assertRefused("--create-role", () -> Stores.migrate(url, List.of("Pods-1"), tx -> {}));
+        assertRefused("--create-role", () -> Stores.migrate(url, List.of("Pods-1"), tx -> true));
         assertTrue(Stores.createRole(url, "Pods-1", first));
-        Stores.migrate(url, List.of("Pods-1"), tx -> {});
+        Stores.migrate(url, List.of("Pods-1"), tx -> true);
         String pods = url.replace("owner@", "Pods-1@").replaceFirst("file=[^&]*", "file=" + first);
         put(open(pods), "row");
         assertRefused("may not create roles", () -> Stores.createRole(pods, "more", first));
@@ -141,7 +141,7 @@ class PostgresSetupTest extends OnPostgres {
         for (String role : List.of("managed", "limited", "of_schema", "of_database", "disabled")) {
             Stores.createRole(url, role, right);
         }
-        Stores.migrate(server.newStore(), List.of("of_schema"), tx -> {});
+        Stores.migrate(server.newStore(), List.of("of_schema"), tx -> true);
         server.sql("GRANT CONNECT ON DATABASE template1 TO of_database; ALTER ROLE disabled NOLOGIN");
         String limited = url.replace("owner@", "limited@").replaceFirst("file=[^&]*", "file=" + right);
 
@@ -184,7 +184,8 @@ class PostgresSetupTest extends OnPostgres {
         String step = "ALTER TABLE entry ADD later int";
         TokenStore node = open(url);
         put(node, "kept");
-        assertRefused("is in use", () -> upgrade(tx -> {}, step));
+        assertRefused("is in use; stop these nodes: ", () -> upgrade(tx -> true, step));
+        assertEquals(new Migration(2, 2), upgrade(tx -> false, step));
         node.close();
         assertRefused(
                 "no backup",
@@ -193,15 +194,15 @@ class PostgresSetupTest extends OnPostgres {
                             throw new StoreConflictException("no backup");
                         },
                         step));
-        assertRefused("division by zero", () -> upgrade(tx -> {}, step, "SELECT 1 / 0"));
+        assertRefused("division by zero", () -> upgrade(tx -> true, step, "SELECT 1 / 0"));
 
         assertEquals(
-                new Migration(1, 2), upgrade(tx -> assertEquals(List.of("kept"), tx.entryNames(Scopes.STORE)), step));
+                new Migration(2, 3), upgrade(tx -> tx.entryNames(Scopes.STORE).equals(List.of("kept")), step));
         assertRefused("upgrade FerroHSM", () -> open(url));
-        assertRefused("upgrade FerroHSM", () -> upgrade(tx -> {}));
+        assertRefused("upgrade FerroHSM", () -> upgrade(tx -> true));
     }
 
-    private Migration upgrade(Consumer<StoreReader> consent, String... steps) {
+    private Migration upgrade(Predicate<StoreReader> consent, String... steps) {
         Schema later = new Schema(
                 Stream.concat(Schema.CURRENT.steps().stream(), Stream.of(steps)).toList());
         return PostgresMaintenance.migrate(later, PostgresUrl.parse(url), List.of(), consent);

@@ -22,7 +22,7 @@ class RefusedWritesTest extends OnPostgres {
     @Test
     void a_check_fails_from_the_first_refused_record_until_records_are_accepted_again() {
         String limited = server.asNewRole(url, "appender");
-        Stores.migrate(url, List.of("appender"), tx -> {});
+        Stores.migrate(url, List.of("appender"), tx -> true);
         TokenStore node = open(limited);
         WriteCheck check = new WriteCheck(node);
         String table = PostgresServer.schema(url) + ".audit";

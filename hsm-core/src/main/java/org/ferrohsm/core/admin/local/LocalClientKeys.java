@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.ferrohsm.core.admin.CallTerms;
+import org.ferrohsm.core.admin.ClientKeyOperations;
 import org.ferrohsm.core.admin.ClientKeyOperations.ClientKey;
 import org.ferrohsm.core.admin.KeyRequest;
 import org.ferrohsm.core.admin.KeySpec;
@@ -18,7 +19,7 @@ import org.ferrohsm.core.keyring.VersionedKeys.NewKey;
 import org.ferrohsm.core.openpgp.OpenPgpCertificate;
 
 /** The calls with clients' keys, in this process. */
-record LocalClientKeys(LocalAdministration hsm) implements OlderOperations.ClientKeys {
+record LocalClientKeys(LocalAdministration hsm) implements ClientKeyOperations {
     @Override
     public ClientKey describe(String credential, String label) {
         return hsm.asKeyViewer(

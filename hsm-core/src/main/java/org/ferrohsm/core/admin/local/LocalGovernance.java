@@ -23,11 +23,10 @@ import org.ferrohsm.core.service.GovernanceService;
 
 /** Policies, approvers and requests in this process. */
 record LocalGovernance(LocalAdministration hsm) implements GovernanceOperations {
-    private static final long VERSION_OF_EARLIER_CALLERS = 3;
 
     @Override
     public void checkPolicy(byte[] text) {
-        service().check(text);
+        service().checkNew(text);
     }
 
     @Override
@@ -128,13 +127,8 @@ record LocalGovernance(LocalAdministration hsm) implements GovernanceOperations 
 
     @Override
     public List<byte[]> requests(long session) {
-        return requestsUpTo(session, VERSION_OF_EARLIER_CALLERS);
-    }
 
-    @Override
-    public List<byte[]> requestsUpTo(long session, long formatVersion) {
         return service().requests(hsm.token(session)).stream()
-                .filter(record -> Long.compareUnsigned(record.request().version(), formatVersion) <= 0)
                 .map(RequestRecord::encode)
                 .toList();
     }

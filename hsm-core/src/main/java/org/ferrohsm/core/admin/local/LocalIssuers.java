@@ -78,14 +78,6 @@ record LocalIssuers(LocalAdministration hsm) implements IssuerOperations {
     }
 
     @Override
-    public void checkIdentity(String credential, ChangeOperations.JwtIdentity identity) {
-        hsm.asClient(credential, caller -> {
-            hsm.services().apply().checkIdentity(caller, identity, List.of());
-            return true;
-        });
-    }
-
-    @Override
     public void checkJwtCaller(
             String credential,
             ChangeOperations.JwtIdentity identity,

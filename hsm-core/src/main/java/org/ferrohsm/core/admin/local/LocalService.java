@@ -23,6 +23,7 @@ import org.ferrohsm.core.admin.KeyDetails;
 import org.ferrohsm.core.admin.KeyOrder;
 import org.ferrohsm.core.admin.KeySettings;
 import org.ferrohsm.core.admin.KmipFile;
+import org.ferrohsm.core.admin.ServiceOperations;
 import org.ferrohsm.core.admin.ServiceOperations.CallResult;
 import org.ferrohsm.core.admin.ServiceOperations.CheckReport;
 import org.ferrohsm.core.admin.ServiceOperations.ExportPart;
@@ -43,14 +44,13 @@ import org.ferrohsm.core.admin.ServiceOperations.VoteComment;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.findings.SpaceFindings;
 import org.ferrohsm.core.governance.ActivePolicy;
-import org.ferrohsm.core.governance.change.RequestFile;
 import org.ferrohsm.core.maintenance.SealService;
 import org.ferrohsm.core.text.Trace;
 import org.ferrohsm.crypto.engine.EngineChecks;
 import org.ferrohsm.crypto.engine.WebSignature;
 
 /** The calls of the HTTP service in this process. */
-record LocalService(LocalAdministration hsm) implements OlderOperations.Service {
+record LocalService(LocalAdministration hsm) implements ServiceOperations {
     @Override
     public void checkReady() {
         hsm.runtime().store().read(tx -> {
@@ -186,10 +186,9 @@ record LocalService(LocalAdministration hsm) implements OlderOperations.Service 
     }
 
     @Override
-    public String requestFile(String credential, UUID id, boolean withText) {
-        RequestFile file =
-                hsm.asViewer(credential, caller -> hsm.services().requests().file(caller, id));
-        return (withText ? file : file.withoutText()).write();
+    public String requestFile(String credential, UUID id) {
+        return hsm.asViewer(credential, caller -> hsm.services().requests().file(caller, id))
+                .write();
     }
 
     @Override

@@ -17,9 +17,8 @@ import org.ferrohsm.core.backup.restore.Branch;
  *
  * @param explained each known branch, with the traces that belong to it
  * @param unknown the traces that belong to no known branch
- * @param olderNodes the nodes that run release 1.1.0 or earlier; filled in only if there is another history to settle
  */
-public record Divergence(List<Explained> explained, List<Trace> unknown, List<String> olderNodes) {
+public record Divergence(List<Explained> explained, List<Trace> unknown) {
     /** A branch, with the log states of the traces that its records explain. */
     public record Explained(Branch branch, List<LogPoint> traces) {}
 
@@ -35,7 +34,7 @@ public record Divergence(List<Explained> explained, List<Trace> unknown, List<St
 
     /**
      * Returns the operations that the store must refuse. All keys stop if records of this audit log's other history are
-     * unknown, or if a node is too old. Otherwise the changes in the open branches determine what is refused.
+     * unknown. Otherwise the changes in the open branches determine what is refused.
      */
     Hold hold() {
         List<Branch> open = open().stream().map(Explained::branch).toList();
@@ -46,10 +45,7 @@ public record Divergence(List<Explained> explained, List<Trace> unknown, List<St
                         .filter(branch -> !branch.isComplete() && branch.relation() == Baseline.Relation.SAME)
                         .map(Divergence::sentence)
                         .findFirst());
-        if (!olderNodes.isEmpty()) {
-            return Hold.ofAll(unread.orElse("the store has another history") + ", and the node " + olderNodes.get(0)
-                    + " is too old to go on after that: stop it, and upgrade it");
-        }
+
         if (unread.isPresent()) {
             return Hold.ofAll(unread.get());
         }

@@ -70,10 +70,8 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
      * The trace that stands for the mark for lost commits, which a node of release 1.1.0 leaves in PostgreSQL. That
      * mark names no audit record.
      */
-    private static final Trace MARK = new Trace(
-            LogPoint.START,
-            false,
-            "PostgreSQL has lost commits, and a node of release 1.1.0 or earlier has seen that: stop every such node, and upgrade it");
+    private static final Trace MARK =
+            new Trace(LogPoint.START, false, "PostgreSQL has lost commits, and the store does not say which");
 
     private static final Hold UNCOMPARED = Hold.ofAll(
             "the store cannot be compared with its history, because reading it fails (see the daemon's log)");
@@ -250,7 +248,7 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
             Divergence found = judge();
             // Until an operator has decided, the anchor gets no new checkpoint. These then remain its latest, so every
             // process finds them when it starts.
-            return found.olderNodes().isEmpty() && found.waiting().noneMatch(checkpoints::contains);
+            return found.waiting().noneMatch(checkpoints::contains);
         }
     }
 
@@ -339,9 +337,7 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
         history.impose(isOff ? Hold.NONE : isBlind() ? UNCOMPARED : found.hold());
         attempt("recording another history", () -> {
             share(found);
-            if (found.olderNodes().isEmpty()) {
-                settlements.ofUses(loaded, found);
-            }
+            settlements.ofUses(loaded, found);
         });
         return found;
     }
@@ -366,11 +362,7 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
             unknown.add(MARK);
         }
         unknown.sort(Comparator.comparingLong(trace -> -trace.point().count()));
-        boolean isQuiet = unknown.isEmpty()
-                && explained.stream()
-                        .allMatch(each -> each.branch().isSettled()
-                                || (!each.branch().isOpen() && each.traces().isEmpty()));
-        return new Divergence(explained, unknown, isQuiet ? List.of() : store.olderNodes());
+        return new Divergence(explained, unknown);
     }
 
     private boolean isBlind() {

@@ -62,9 +62,6 @@ public record Request(
     /** Is added to format version 2 or 3 if the request also has a separate administration quorum. */
     private static final long WITH_ADMINISTRATION = 2;
 
-    /** The newest version of the format that this release reads. */
-    public static final long NEWEST_VERSION = WITH_PASSKEYS + WITH_ADMINISTRATION;
-
     /**
      * Whether this is an activation: a request that allows several uses of a key with any data for a limited time,
      * rather than one exact operation.
@@ -86,7 +83,7 @@ public record Request(
         return Digests.of(DIGEST, encode());
     }
 
-    /** Returns the oldest version of the format that can represent this request. */
+    /** Returns the version of the format. It says whether passkeys count, and whether the quorum has two parts. */
     public long version() {
         return caller == null
                 ? WITHOUT_CALLER

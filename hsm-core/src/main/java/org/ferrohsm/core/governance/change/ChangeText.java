@@ -22,20 +22,26 @@ import org.ferrohsm.core.text.Printable;
 /**
  * A change to a token's configuration, encoded as canonical JSON (docs/spec/apply.md). It contains no secret, time or
  * random value, so planning the same change again gives the same bytes.
+ *
+ * @param format the version of the encoding, which is part of what approvers have signed
  */
-public record ChangeText(List<Item> items) {
+public record ChangeText(long format, List<Item> items) {
     /** The maximum length of the encoded change, in bytes. */
     public static final int MAX_LENGTH = 256 * 1024;
 
     private static final String PURPOSE = "ferrohsm-change-v1";
     private static final String FORMAT_FIELD = "ferrohsm-change";
-    private static final long FORMAT = 1;
-    private static final long WITH_PINS_AND_STATES = 2;
+    private static final long FORMAT = 2;
     private static final String ESCAPED = "\"\\\b\f\n\r\t";
     private static final String ESCAPES = "\"\\bfnrt";
 
     public ChangeText {
         items = items.stream().sorted(Item.ORDER).toList();
+    }
+
+    /** A new change. */
+    public ChangeText(List<Item> items) {
+        this(FORMAT, items);
     }
 
     /** Returns a change that replaces only the policy. */
@@ -133,23 +139,8 @@ public record ChangeText(List<Item> items) {
     /** Encodes the change as canonical JSON (RFC 8785). */
     public byte[] encode() {
         String listed = items.stream().map(ChangeText::json).collect(Collectors.joining(","));
-        return ("{\"" + FORMAT_FIELD + "\":" + format() + ",\"items\":[" + listed + "]}")
+        return ("{\"" + FORMAT_FIELD + "\":" + format + ",\"items\":[" + listed + "]}")
                 .getBytes(StandardCharsets.UTF_8);
-    }
-
-    /**
-     * Returns the oldest format that can represent these items, so that older commands can show the change wherever
-     * possible.
-     */
-    private long format() {
-        return items.stream()
-                        .anyMatch(item -> item.kind() == Kind.PIN
-                                || !item.after()
-                                        .orElse(Fields.NONE)
-                                        .list("state")
-                                        .isEmpty())
-                ? WITH_PINS_AND_STATES
-                : FORMAT;
     }
 
     private static String json(Item item) {
@@ -212,13 +203,13 @@ public record ChangeText(List<Item> items) {
 
     private static ChangeText read(JsonFields document) {
         long format = document.number(FORMAT_FIELD);
-        if (format != FORMAT && format != WITH_PINS_AND_STATES) {
+        if (format < 1 || format > FORMAT) {
             throw document.wrong("its version is unknown");
         }
         List<Item> items =
                 document.objects("items").stream().map(ChangeText::item).toList();
         document.requireNoMore();
-        return new ChangeText(items);
+        return new ChangeText(format, items);
     }
 
     private static Item item(JsonFields object) {

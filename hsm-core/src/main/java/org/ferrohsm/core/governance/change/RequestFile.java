@@ -14,7 +14,6 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.approval.FileClaim;
 import org.ferrohsm.core.governance.approval.FileList;
 import org.ferrohsm.core.governance.approval.Request;
-import org.ferrohsm.core.governance.policy.GovernedOperation;
 
 /**
  * A request exported as a file, for an approver who has no access to the store (docs/spec/approval.md, "Files"). The
@@ -25,24 +24,6 @@ public record RequestFile(Request request, Optional<byte[]> text) {
     /** Returns the diff that approvers read; see {@link Difference#of(Request, Optional)}. */
     public List<Difference.Line> difference() {
         return Difference.of(request, text);
-    }
-
-    /**
-     * Returns the file in version 1, without its text, so that older releases can read it.
-     *
-     * @throws HsmException ARGUMENTS_BAD if the request is for a change or a list of files, which nobody can approve
-     *     without the text
-     */
-    public RequestFile withoutText() {
-        if (request.subject().operation() == GovernedOperation.CHANGE) {
-            throw Fault.ARGUMENTS_BAD.because(
-                    "a change cannot be signed without its text, which only format 2 has: upgrade the approver's command");
-        }
-        if (FileList.isSubjectOf(request)) {
-            throw Fault.ARGUMENTS_BAD.because(
-                    "format 1 has no room for the list of files that approvers must check: upgrade the approver's command");
-        }
-        return new RequestFile(request, Optional.empty());
     }
 
     /**

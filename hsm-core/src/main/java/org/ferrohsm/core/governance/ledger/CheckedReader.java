@@ -37,7 +37,7 @@ class CheckedReader extends ForwardingReader {
         private static final long serialVersionUID = 1;
     }
 
-    /** The two hash trees of a token whose policy has version 2: one of its entries, and one of its objects. */
+    /** The two hash trees of a token that has a policy: one of its entries, and one of its objects. */
     enum Tree {
         ENTRIES,
         OBJECTS

@@ -20,7 +20,7 @@ import org.ferrohsm.store.api.TokenRow;
 import org.ferrohsm.store.entry.EntryKind;
 
 /**
- * A write transaction of a {@link CheckedStore}. It keeps the hash trees of tokens with a version 2 policy up to date.
+ * A write transaction of a {@link CheckedStore}. It keeps the hash trees of tokens with a policy up to date.
  * It updates them from the values that are written, and never from values that are read back, which the database could
  * have changed meanwhile.
  */
@@ -121,7 +121,7 @@ final class CheckedWriter extends CheckedReader implements StoreWriter {
 
     /**
      * Completes the transaction before its commit. It updates the object listings, records each changed entry digest in
-     * the book and the audit log, and builds the hash trees of tokens whose new policy has version 2.
+     * the book and the audit log, and builds the hash trees of tokens that have got their first policy.
      */
     void finish() {
         List.copyOf(unlisted.keySet()).forEach(this::list);
@@ -195,9 +195,8 @@ final class CheckedWriter extends CheckedReader implements StoreWriter {
 
     @Override
     public void updateToken(TokenRow row) {
-        TokenRow stored = exact(row.id()).isCovered() ? coverage.marked(row) : row;
-        cover(row.id(), EntryTree.TOKEN_ROW, Optional.of(stored.sealed()));
-        raw.updateToken(stored);
+        cover(row.id(), EntryTree.TOKEN_ROW, Optional.of(row.sealed()));
+        raw.updateToken(row);
     }
 
     @Override

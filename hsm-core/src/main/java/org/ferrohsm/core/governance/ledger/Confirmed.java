@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The state of a token that the audit log confirms, in one snapshot of the store.
  *
  * @param book its sealed governance book; an empty array if it has none
- * @param entries the digest of its {@link EntryTree}; null unless its policy has version 2
+ * @param entries the digest of its {@link EntryTree}; null unless it has a policy
  * @param objects its state root, which is the digest of its objects
  */
 record Confirmed(byte[] book, byte @Nullable [] entries, byte[] objects) {

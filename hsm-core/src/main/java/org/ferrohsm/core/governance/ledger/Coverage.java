@@ -17,7 +17,6 @@ import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.policy.PolicyReader;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.token.HashTree;
 import org.ferrohsm.core.token.KeyRecords;
@@ -34,7 +33,7 @@ import org.ferrohsm.store.api.TokenRow;
 import org.ferrohsm.store.entry.EntryKind;
 
 /**
- * Protects a token's rows against removal and rollback, once its policy has version 2 (ADR 79). Such a token is
+ * Protects a token's rows against removal and rollback, once it has a policy (ADR 79). Such a token is
  * "covered": its governance book has the digest of the entries on which decisions depend, and the audit log says which
  * book is current. {@link CheckedStore} applies this to every transaction. Backups, restores and salvages also use this
  * class to verify whole tokens.
@@ -43,7 +42,7 @@ import org.ferrohsm.store.entry.EntryKind;
  */
 public final class Coverage implements TokenStates {
 
-    /** The name of the policy's entry. Writing a policy of version 2 there makes the token covered. */
+    /** The name of the policy's entry. Writing a policy there makes the token covered. */
     static final String POLICY_ENTRY = EntryKind.POLICY.entryName();
 
     final Ledger ledger;
@@ -243,37 +242,18 @@ public final class Coverage implements TokenStates {
         }
     }
 
-    /**
-     * Makes a token covered if the policy that this transaction has stored has version 2. It builds both hash trees,
-     * marks the token's row and records the digest of the entries.
-     */
+    /** Makes a token covered, in the transaction that stores its policy. It builds both hash trees. */
     void begin(StoreWriter tx, UUID token) {
-        boolean isDue = ledger.read(tx, token)
-                .flatMap(state -> state.row(tx, state.policy()))
-                .filter(text -> PolicyReader.read(text).administersEverything())
-                .isPresent();
-        if (isDue) {
-            // Rewrite the entries so that the next increment contains them. The audit log now vouches for their present
-            // values, even if they were changed directly in the database.
-            coveredNames(tx, token)
-                    .forEach(name ->
-                            tx.putEntry(token, name, tx.entry(token, name).orElseThrow()));
-            objects.build(tx, token);
-            tx.updateToken(marked(tx.token(token).orElseThrow()));
-            cover(tx, token);
-        }
+        // Rewrite the entries so that the next increment contains them. The audit log now vouches for their present
+        // values, even if they were changed directly in the database.
+        coveredNames(tx, token)
+                .forEach(name -> tx.putEntry(token, name, tx.entry(token, name).orElseThrow()));
+        objects.build(tx, token);
+        cover(tx, token);
     }
 
     private void cover(StoreWriter tx, UUID token) {
         record(tx, token, entries.build(tx, token, EntryTree.items(tx, token, tx.entryNames(token))));
-    }
-
-    /**
-     * Returns the token's row with a mark that makes release 1.0.0 refuse the token. That release would not update the
-     * hash trees when it writes.
-     */
-    TokenRow marked(TokenRow row) {
-        return TokenDescription.markCovered(row, root, random);
     }
 
     /** Saves the digest of the token's entries in its governance book, with an ENTRY_STATE record in the audit log. */

@@ -6,7 +6,7 @@
  *
  * <p>A token's book ({@link GovernanceState}) is a sealed entry with the digest of each governance row, and the audit
  * log says which version of the book is current. A token's state root is the digest of its objects, which the log
- * records too. A token is covered if its policy has version 2: its book then also has the digest of its own row and of
+ * records too. A token is covered if it has a policy: its book then also has the digest of its own row and of
  * the other entries on which decisions depend, such as PINs. That digest is the root of a hash tree, the entry
  * tree ({@link EntryTree}).
  */

@@ -30,9 +30,7 @@ public final class People {
     /** The empty set of approvers. */
     public static final People NOBODY = new People(new TreeMap<>());
 
-    private static final long FORMAT = 1;
-    private static final long WITH_PASSKEYS = 2;
-    private static final long WITH_ALLOW = 3;
+    private static final long FORMAT = 3;
     private static final int MAX_APPROVERS = 64;
 
     private final SortedMap<String, Approver> approvers;
@@ -224,29 +222,18 @@ public final class People {
         SortedMap<CborValue.Key, CborValue> entries = new TreeMap<>();
         approvers.forEach((name, approver) -> entries.put(new CborValue.Text(name), approver.encode()));
         RecordFields fields = new RecordFields();
-        fields.put(1, format());
+        fields.put(1, FORMAT);
         if (!entries.isEmpty()) {
             fields.put(2, new CborValue.Dictionary(entries));
         }
         return CborWriter.encode(fields.dictionary());
     }
 
-    /**
-     * Returns the oldest format that can represent these approvers, so that older releases can read them for as long as
-     * possible.
-     */
-    private long format() {
-        if (all().stream().anyMatch(each -> !each.allow().isEmpty())) {
-            return WITH_ALLOW;
-        }
-        return all().stream().anyMatch(Approver::hasPasskey) ? WITH_PASSKEYS : FORMAT;
-    }
-
     /** Parses the output of {@link #encode}. Throws {@link CborException} for any other input. */
     public static People decode(byte[] bytes) {
         RecordFields fields = RecordFields.parseSealed(bytes);
         long format = fields.number(1);
-        if (format < FORMAT || format > WITH_ALLOW) {
+        if (format < 1 || format > FORMAT) {
             throw new CborException("unsupported format version");
         }
         SortedMap<String, Approver> approvers = new TreeMap<>();
@@ -257,11 +244,7 @@ public final class People {
             approvers.put(name.value(), Approver.decode(name.value(), value));
         });
         fields.requireNoMore();
-        People people = new People(approvers);
-        if (people.format() != format) {
-            throw new CborException("the format version does not match the approvers");
-        }
-        return people;
+        return new People(approvers);
     }
 
     private static void requireName(String name) {

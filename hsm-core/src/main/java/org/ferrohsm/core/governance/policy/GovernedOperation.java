@@ -73,7 +73,7 @@ public enum GovernedOperation {
     /** A KMIP client fetches the value of a key that is held for it. */
     FETCH,
     /**
-     * A protected key's certificate is stored or replaced. From policy format 2 on, this needs the administration
+     * A protected key's certificate is stored or replaced. This needs the administration
      * quorum unless the policy excepts it.
      */
     CERTIFICATE,
@@ -133,12 +133,11 @@ public enum GovernedOperation {
     }
 
     /**
-     * Whether the policy chooses if the operation needs the administration quorum. It does if a policy of format 1
-     * lists it, or if one of a later format does not except it. Backups are free unless the policy asks for their
-     * approval.
+     * Whether the policy chooses if the operation needs the administration quorum. It does unless the policy
+     * excepts it. Backups are free unless the policy asks for their approval.
      *
      * <p>Every operation that is not classified otherwise is of this kind, so one that is added later needs approval
-     * under every policy of format 2 or later.
+     * under every policy.
      */
     public boolean isOptionalAdministration() {
         return !isAdministration() && !isDecidedByRules();
@@ -148,15 +147,7 @@ public enum GovernedOperation {
         return USES.containsValue(this) || this == EXPORT || this == DIGEST || this == DESTROY || this == FETCH;
     }
 
-    /**
-     * Whether a policy of format 1 can list the operation under {@code administration}. The other optional operations
-     * need no approval in that format, and release 1.0.0 does not know their names.
-     */
-    boolean isListedInFormat1() {
-        return this == PIN || this == INITIALISE || this == BACKUP || this == ROTATE || this == ATTRIBUTES;
-    }
-
-    /** Finds an operation by a name that a policy's {@code administration} can list or except. */
+    /** Finds an operation by a name that a policy's {@code administration} can except. */
     static Optional<GovernedOperation> optionalAdministration(String name) {
         return Arrays.stream(values())
                 .filter(GovernedOperation::isOptionalAdministration)

@@ -62,17 +62,12 @@ public record PolicyDifference(String change, String what, int line, List<String
      */
     public static List<PolicyDifference> between(Optional<PolicyDocument> before, PolicyDocument after) {
         List<PolicyDifference> all = new ArrayList<>();
-        if (after.administersEverything()
-                != before.filter(PolicyDocument::administersEverything).isPresent()) {
-            all.add(format(before, after));
-        }
+        before.map(PolicyDocument::format)
+                .filter(format -> format != after.format())
+                .ifPresent(format -> all.add(new PolicyDifference(
+                        "changed", "format", 0, List.of("version " + format + " → " + after.format()))));
         compare(all, "default", 0, before.map(PolicyDifference::byDefault), byDefault(after));
-        compare(
-                all,
-                "administration",
-                0,
-                before.map(policy -> administration(policy, after.administersEverything())),
-                administration(after, after.administersEverything()));
+        compare(all, "administration", 0, before.map(PolicyDifference::administration), administration(after));
         compareLifecycles(all, before.map(PolicyDocument::lifecycle).orElse(List.of()), after.lifecycle());
         Map<String, PolicyRule> added = new LinkedHashMap<>();
         after.rules().forEach(rule -> added.put(rule.name(), rule));
@@ -86,15 +81,6 @@ public record PolicyDifference(String change, String what, int line, List<String
         }
         added.values().forEach(rule -> compare(all, rule.name(), rule.line(), Optional.empty(), terms(rule)));
         return all;
-    }
-
-    private static PolicyDifference format(Optional<PolicyDocument> before, PolicyDocument after) {
-        String change =
-                "version " + before.map(policy -> policy.format() + " → ").orElse("") + after.format();
-        String meaning = after.administersEverything()
-                ? ", in which all administration needs approval unless it is excepted"
-                : ", which a token never goes back to";
-        return new PolicyDifference(before.isPresent() ? "changed" : "added", "format", 0, List.of(change + meaning));
     }
 
     private static void compare(
@@ -155,17 +141,12 @@ public record PolicyDifference(String change, String what, int line, List<String
         return List.of(new Term("effect", policy.allowsByDefault() ? "allow" : "deny", false));
     }
 
-    private static List<Term> administration(PolicyDocument policy, boolean withExceptions) {
+    private static List<Term> administration(PolicyDocument policy) {
         List<Term> terms = approval(Optional.of(policy.administration()));
-        terms.add(
-                policy.administersEverything()
-                        ? new Term("operations", "(all)", false)
-                        : Term.of("operations", policy.administered(), NONE));
-        if (withExceptions) {
-            terms.add(Term.of("except", policy.excepted(), NONE));
-            boolean approved = policy.administered().contains(GovernedOperation.BACKUP);
-            terms.add(new Term("backups", approved ? "approve" : "allow", false));
-        }
+        terms.add(new Term("operations", "(all)", false));
+        terms.add(Term.of("except", policy.excepted(), NONE));
+        boolean approved = policy.administered().contains(GovernedOperation.BACKUP);
+        terms.add(new Term("backups", approved ? "approve" : "allow", false));
         return terms;
     }
 

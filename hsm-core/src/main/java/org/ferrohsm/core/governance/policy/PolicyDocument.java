@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.ferrohsm.audit.record.RequesterId;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.text.Glob;
 import org.jspecify.annotations.Nullable;
 
@@ -48,20 +49,25 @@ public record PolicyDocument(
     public static final String GROUP = "group:";
 
     /**
-     * Whether the policy has format 2 or later, in which every administrative act needs the administration quorum
-     * unless the policy excepts it.
+     * Whether the text has format 1, which a token keeps from before its migration and takes no more. It means the same
+     * as the other formats, but under release 1 the token's PINs and logins could be rolled back unnoticed.
      */
-    public boolean administersEverything() {
-        return format >= 2;
+    public boolean isOutdated() {
+        return format == 1;
     }
 
-    /**
-     * Returns the operations that the administration's {@code except} lists. It is empty for format 1, which lists the
-     * operations that need approval instead.
-     */
+    /** Refuses a policy that {@linkplain #isOutdated is outdated}, as a token's next one. */
+    public void requireCurrent() {
+        if (isOutdated()) {
+            throw Fault.ARGUMENTS_BAD.because("a token takes no policy with \"ferrohsm-policy\": 1, which left"
+                    + " administration to single people: convert the file with `ferrohsm policy upgrade FILE`");
+        }
+    }
+
+    /** Returns the operations that the administration's {@code except} lists. */
     public List<GovernedOperation> excepted() {
         return Stream.of(GovernedOperation.values())
-                .filter(operation -> administersEverything() && operation.isOptionalAdministration())
+                .filter(GovernedOperation::isOptionalAdministration)
                 .filter(operation -> operation != GovernedOperation.BACKUP && !administered.contains(operation))
                 .toList();
     }
@@ -79,11 +85,7 @@ public record PolicyDocument(
             List<Ask> asks, @Nullable Long mechanism, RequesterId requester, Predicate<String> isInGroup, Instant now) {
         for (Ask ask : asks) {
             if (ask.operation().isOptionalAdministration() && !administered.contains(ask.operation())) {
-                return new Decision.Allow(
-                        administersEverything()
-                                ? "the policy's administration leaves it free"
-                                : "the policy's administration does not name it",
-                        List.of());
+                return new Decision.Allow("the policy's administration leaves it free", List.of());
             }
             if (ask.operation().isAdministration() || ask.operation().isOptionalAdministration()) {
                 return new Decision.NeedsApproval("the policy's own quorum decides", List.of(), administration);
@@ -239,8 +241,7 @@ public record PolicyDocument(
      * that is made of it.
      */
     public boolean administersChangesOf(KeyFacts key) {
-        return administersEverything()
-                && (key.objectClass() == Cko.CKO_PRIVATE_KEY || key.objectClass() == Cko.CKO_SECRET_KEY)
+        return (key.objectClass() == Cko.CKO_PRIVATE_KEY || key.objectClass() == Cko.CKO_SECRET_KEY)
                 && administersUsesOf(key);
     }
 
@@ -249,7 +250,7 @@ public record PolicyDocument(
      * belong to protected keys.
      */
     public boolean locksParts() {
-        return takesOnlyCleanKeys() && administered.contains(GovernedOperation.ATTRIBUTES);
+        return protectsNames() && administered.contains(GovernedOperation.ATTRIBUTES);
     }
 
     /** Whether the administration quorum must approve a change of a key's permitted uses or dates. */
@@ -268,20 +269,11 @@ public record PolicyDocument(
     }
 
     /**
-     * Whether the policy has format 2 or later and protects keys. Such a policy protects a key only after checking that
-     * it is clean (docs/spec/policy.md, "Clean keys").
-     */
-    public boolean takesOnlyCleanKeys() {
-        return administersEverything() && protectsNames();
-    }
-
-    /**
      * Returns the names of the rules that protect a key and require it to be clean (docs/spec/policy.md, "Clean keys").
-     * There are none in format 1.
      */
     public Set<String> rulesNeedingClean(KeyFacts key) {
         return protecting()
-                .filter(rule -> administersEverything() && rule.keys().fits(key))
+                .filter(rule -> rule.keys().fits(key))
                 .map(PolicyRule::name)
                 .collect(Collectors.toUnmodifiableSet());
     }
@@ -295,7 +287,7 @@ public record PolicyDocument(
                 .findFirst();
     }
 
-    /** Whether any rule {@linkplain #protects protects} keys. */
+    /** Whether any rule {@linkplain #protects protects} keys. Only a clean key comes under such a rule. */
     public boolean protectsNames() {
         return protecting().findAny().isPresent();
     }
@@ -351,9 +343,7 @@ public record PolicyDocument(
 
     /** Describes the edit of the policy that makes an operation need the approval of the administration quorum. */
     public String howToAdminister(GovernedOperation operation) {
-        return administersEverything()
-                ? "remove \"" + operation + "\" from the \"except\" of \"administration\""
-                : "add \"" + operation + "\" to the \"operations\" of \"administration\"";
+        return "remove \"" + operation + "\" from the \"except\" of \"administration\"";
     }
 
     /**

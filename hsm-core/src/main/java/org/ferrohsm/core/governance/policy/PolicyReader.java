@@ -65,7 +65,7 @@ public final class PolicyReader {
             throw own.wrong(SAME_SIGNATURE, "\"same-signature\" belongs in a rule, not in administration");
         }
         ApprovalTerms administration = terms(own, format);
-        Set<GovernedOperation> administered = format == 1 ? listed(own) : allButExcepted(own);
+        Set<GovernedOperation> administered = format == 1 ? ofFirstFormat(own) : allButExcepted(own);
         own.requireNoMore();
         if (administration == null || administration.activationUses() != null || administration.breakGlass() != null) {
             throw own.wrong("administration needs \"approvals\", and cannot have \"activation\" or \"break-glass\"");
@@ -80,9 +80,7 @@ public final class PolicyReader {
         Set<String> names = new HashSet<>();
         for (JsonFields fields : document.objects("rules")) {
             PolicyRule rule = rule(fields, format);
-            if (format == 1 && !rule.formats().isEmpty()) {
-                throw fields.wrong("formats", "\"formats\" needs version 2: run `ferrohsm policy upgrade`");
-            }
+
             if (!names.add(rule.name())) {
                 throw fields.wrong("there is another rule \"" + rule.name() + "\"");
             }
@@ -100,19 +98,40 @@ public final class PolicyReader {
         return policy;
     }
 
+    /**
+     * Returns the operations that a policy of format 1 lists under {@code administration}. Only they needed approval
+     * before its store was migrated.
+     */
+    public static Set<GovernedOperation> listedInFirstFormat(byte[] json) {
+        return listed(JsonFields.parse(json, WHAT).object("administration"));
+    }
+
     private static Set<GovernedOperation> listed(JsonFields administration) {
         Set<GovernedOperation> listed = EnumSet.noneOf(GovernedOperation.class);
         for (String name : administration.texts("operations")) {
             listed.add(GovernedOperation.optionalAdministration(name)
-                    .filter(GovernedOperation::isListedInFormat1)
                     .orElseThrow(
                             () -> administration.wrong("administration cannot govern the operation \"" + name + "\"")));
         }
         return listed;
     }
 
+    /** Gives format 1 the meaning of the other formats, without exceptions. Backups need approval if it lists them. */
+    private static Set<GovernedOperation> ofFirstFormat(JsonFields administration) {
+        Set<GovernedOperation> administered = allOptional();
+        administered.remove(GovernedOperation.BACKUP);
+        administered.addAll(listed(administration));
+        return administered;
+    }
+
+    private static Set<GovernedOperation> allOptional() {
+        Set<GovernedOperation> all = EnumSet.allOf(GovernedOperation.class);
+        all.removeIf(operation -> !operation.isOptionalAdministration());
+        return all;
+    }
+
     /**
-     * Returns the optional administrative operations that need approval from format 2 on: all that {@code except} does
+     * Returns the optional administrative operations that need approval: all that {@code except} does
      * not list. Backups alone need no approval unless the policy asks for it, because the loss of a quorum must not
      * stop them.
      */
@@ -120,10 +139,9 @@ public final class PolicyReader {
         if (administration.names().contains("operations")) {
             throw administration.wrong(
                     "operations",
-                    "version 2 administers every operation: remove \"operations\", and list in \"except\" what needs no approval");
+                    "every operation is administered: remove \"operations\", and list in \"except\" what needs no approval");
         }
-        Set<GovernedOperation> administered = EnumSet.allOf(GovernedOperation.class);
-        administered.removeIf(operation -> !operation.isOptionalAdministration());
+        Set<GovernedOperation> administered = allOptional();
         for (String name : administration.texts("except")) {
             administered.remove(GovernedOperation.optionalAdministration(name)
                     .filter(operation -> operation != GovernedOperation.BACKUP)
@@ -347,8 +365,7 @@ public final class PolicyReader {
     private static @Nullable String sameSignature(JsonFields fields, long format) {
         String word = fields.optionalText(SAME_SIGNATURE);
         if (word != null && format < PolicyDocument.WITH_GROUPS) {
-            throw fields.wrong(
-                    SAME_SIGNATURE, "\"same-signature\" needs \"ferrohsm-policy\": 3, which release 1.1.0 cannot read");
+            throw fields.wrong(SAME_SIGNATURE, "\"same-signature\" needs \"ferrohsm-policy\": 3");
         }
         if (word != null && !word.equals("once") && !word.equals("again")) {
             throw fields.wrong(SAME_SIGNATURE, "\"same-signature\" must be \"once\" or \"again\"");

@@ -5,16 +5,18 @@ package org.ferrohsm.core.governance.policy;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.policy.PolicyEdits.Field;
 
 /**
- * A policy of format 1, rewritten in format 2. Only the necessary fields are edited, so the author's order and layout
+ * A policy of format 1, rewritten in the newest format. Only the necessary fields are edited, so the author's order and layout
  * are kept.
  *
  * @param text the new document
+ * @param newlyAdministered see {@link #newlyAdministered(byte[])}
  */
-public record PolicyUpgrade(PolicyDocument before, PolicyDocument after, byte[] text) {
+public record PolicyUpgrade(PolicyDocument after, byte[] text, List<String> newlyAdministered) {
     private static final String OPERATIONS = "/administration/operations";
 
     /**
@@ -25,11 +27,11 @@ public record PolicyUpgrade(PolicyDocument before, PolicyDocument after, byte[] 
      */
     public static PolicyUpgrade of(byte[] original, long inForce) {
         PolicyDocument before = PolicyReader.read(original);
-        if (before.administersEverything()) {
+        if (!before.isOutdated()) {
             throw Fault.ARGUMENTS_BAD.because("the policy already has \"ferrohsm-policy\": " + before.format());
         }
         String text = new String(original, StandardCharsets.UTF_8);
-        text = PolicyEdits.withValue(text, "/ferrohsm-policy", "2");
+        text = PolicyEdits.withValue(text, "/ferrohsm-policy", Integer.toString(PolicyDocument.WITH_GROUPS));
         text = PolicyEdits.withVersion(text, Math.max(before.version(), inForce) + 1);
         Optional<Field> list = PolicyEdits.find(text, OPERATIONS);
         if (list.isPresent()) {
@@ -39,16 +41,17 @@ public record PolicyUpgrade(PolicyDocument before, PolicyDocument after, byte[] 
                     : without(text, field);
         }
         byte[] upgraded = text.getBytes(StandardCharsets.UTF_8);
-        return new PolicyUpgrade(before, PolicyReader.read(upgraded), upgraded);
+        return new PolicyUpgrade(PolicyReader.read(upgraded), upgraded, newlyAdministered(original));
     }
 
     /**
-     * Describes the operations that need the administration quorum only after the upgrade, each with the name by which
-     * {@code except} can list it.
+     * Describes the operations that need the administration quorum although a policy of format 1 does not list them,
+     * each with the name by which {@code except} can list it.
      */
-    public List<String> newlyAdministered() {
-        return after.administered().stream()
-                .filter(operation -> !before.administered().contains(operation))
+    public static List<String> newlyAdministered(byte[] original) {
+        Set<GovernedOperation> listed = PolicyReader.listedInFirstFormat(original);
+        return PolicyReader.read(original).administered().stream()
+                .filter(operation -> !listed.contains(operation))
                 .sorted()
                 .map(operation -> PolicyWording.administered(operation) + " (\"" + operation + "\")")
                 .toList();

@@ -131,7 +131,7 @@ public final class PolicyWording {
     }
 
     private static Rule administration(PolicyDocument policy) {
-        List<String> terms = new ArrayList<>(policy.administersEverything() ? exceptions(policy) : listed(policy));
+        List<String> terms = new ArrayList<>(exceptions(policy));
         terms.add("Suspending a key, removing a client and revoking a credential never wait for approval.");
         terms.addAll(terms(policy.administration()));
         return new Rule(
@@ -140,13 +140,6 @@ public final class PolicyWording {
                 "Administration needs the approval of "
                         + people(policy.administration().quorum()) + ".",
                 terms);
-    }
-
-    private static List<String> listed(PolicyDocument policy) {
-        List<String> covered = new ArrayList<>(List.of(
-                "changes to the policy, approvers, clients and seals", "changes to the tags or state of a key"));
-        policy.administered().stream().sorted().map(PolicyWording::administered).forEach(covered::add);
-        return List.of("This covers " + String.join("; ", covered) + ".");
     }
 
     private static List<String> exceptions(PolicyDocument policy) {

@@ -86,11 +86,7 @@ public record ResumeService(ResumeParts parts) {
     private Optional<Comparison> compare() {
         RunningCall.slow();
         Divergence found = parts.watch().look(true);
-        if (!found.olderNodes().isEmpty()) {
-            throw Fault.ACTION_PROHIBITED.because(
-                    "the node " + found.olderNodes().get(0)
-                            + " runs release 1.1.0 or earlier, which cannot continue after another history: stop it, and upgrade it");
-        }
+
         List<Divergence.Explained> open = found.open();
         if (open.isEmpty() && found.unknown().isEmpty()) {
             parts.watch().unread().stream().findFirst().ifPresent(why -> {

@@ -120,7 +120,11 @@ class WaitingKeysTest {
         try (GovernedToken token = new GovernedToken(store.open())) {
             HsmFixture fixture = token.fixture;
             Session officer = token.officer();
-            token.apply(officer, GovernedToken.next(1).replace("\"decrypt\"]", "\"decrypt\", \"derive\"]"), token.olga);
+            token.apply(
+                    officer,
+                    GovernedToken.excepting(GovernedToken.NEXT, "attributes")
+                            .replace("\"decrypt\"]", "\"decrypt\", \"derive\"]"),
+                    token.olga);
             fixture.hsm.sessions().close(officer);
             BackedUpStore.save(fixture);
             Session session = token.user();

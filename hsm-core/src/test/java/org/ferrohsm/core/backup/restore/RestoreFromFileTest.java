@@ -103,7 +103,7 @@ class RestoreFromFileTest {
             Session officer = governed.officer();
             governed.apply(
                     officer,
-                    GovernedToken.next(3).replace("\"use-within\"", "\"same-signature\": \"again\", \"use-within\""),
+                    GovernedToken.NEXT.replace("\"use-within\"", "\"same-signature\": \"again\", \"use-within\""),
                     governed.olga);
             governed.fixture.hsm.sessions().close(officer);
             Session session = governed.user();

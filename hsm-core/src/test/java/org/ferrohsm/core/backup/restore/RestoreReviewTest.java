@@ -61,7 +61,7 @@ class RestoreReviewTest {
             Runnable removal = () -> governed.governance().remove(officer, "carol");
             governed.approve(GovernedToken.refused(removal), governed.olga);
             removal.run();
-            governed.apply(officer, GovernedToken.next(1), governed.olga);
+            governed.apply(officer, GovernedToken.NEXT, governed.olga);
             governed.fixture.hsm.sessions().close(officer);
             BackedUpStore.key(governed.fixture, governed.user(), "later\nBy: somebody else");
             HsmFixture fixture = governed.fixture;

@@ -27,7 +27,15 @@ class ApprovalFuzzTest {
             bytes -> Request.decode(bytes).encode(),
             bytes -> Vote.decode(bytes).encode(),
             bytes -> RequestRecord.decode(bytes).encode(),
-            bytes -> People.decode(bytes).encode());
+            ApprovalFuzzTest::people);
+
+    /** Approvers are read in every version, and written in the newest. The third byte has it. */
+    private static byte[] people(byte[] bytes) {
+        byte[] again = People.decode(bytes).encode();
+        assertEquals(3, again[2]);
+        again[2] = bytes[2];
+        return again;
+    }
 
     static List<Path> inputs() {
         return Corpus.of("approval");

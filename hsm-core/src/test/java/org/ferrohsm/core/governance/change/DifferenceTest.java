@@ -26,8 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class DifferenceTest {
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": 7, "default": "deny",
-             "administration": {"approvals": [{"group": "officers", "count": 3}], "operations": ["pin", "backup"]},
+            {"ferrohsm-policy": 3, "version": 7, "default": "deny",
+             "administration": {"approvals": [{"group": "officers", "count": 3}], "backups": "approve"},
              "lifecycle": [{"tags": ["release"], "trash": "P7D"}],
              "rules": [
               {"name": "release", "keys": {"tags": ["release"], "classes": ["private-key"], "labels": ["r*"]},
@@ -64,7 +64,7 @@ class DifferenceTest {
     @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
             "default": "deny" | "default": "allow" | default: effect deny → allow
             "count": 3    | "count": 1    | administration: approvals 3 → 1 of officers
-            "pin",        | ^^            | administration: operations backup, pin → backup
+            "approve"     | "allow"       | administration: backups approve → allow
             "P7D"         | "PT1S"        | lifecycle: now for tags release; trash 1s
             "count": 2    | "count": 1    | rule release: approvals 2 → 1 of release
             "group": "release" | "group": "all" | rule release: approvals 2 of release → 2 of all

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a token believes of its store, under each version of the policy. */
 class CoveredStateTest {
     private static final String SECOND = """
-            {"ferrohsm-policy": 2, "version": 2, "default": "allow",
+            {"ferrohsm-policy": 3, "version": 2, "default": "allow",
              "administration": {"approvals": [{"group": "officers", "count": 1}], "except": ["initialise"]},
              "rules": [{"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign", "destroy"],
                         "approvals": [{"group": "release", "count": 1}]}]}
@@ -107,7 +107,7 @@ class CoveredStateTest {
     }
 
     @Test
-    void under_version_2_older_pins_are_refused_but_wrong_tries_change_no_state() {
+    void older_pins_are_refused_but_wrong_tries_change_no_state() {
         Map<String, byte[]> older = entries("pins"::equals);
         Session officer = governed.officer();
         governed.apply(officer, SECOND.replace("initialise", "pin"), governed.olga);
@@ -135,7 +135,7 @@ class CoveredStateTest {
     }
 
     @Test
-    void under_version_2_a_hidden_key_does_not_free_its_name() {
+    void a_hidden_key_does_not_free_its_name() {
         upgrade();
         Session user = governed.user();
         governed.key(user, "release", "release");
@@ -146,7 +146,7 @@ class CoveredStateTest {
     }
 
     @Test
-    void under_version_2_an_entry_of_a_kind_without_a_row_is_covered() {
+    void an_entry_of_a_kind_without_a_row_is_covered() {
         upgrade();
         Session user = governed.user();
         tamper(tx -> tx.putEntry(governed.token, "later/kind", new byte[] {1}));

@@ -5,6 +5,7 @@ package org.ferrohsm.core.governance.ledger;
 import static org.ferrohsm.core.fault.FaultAssertions.assertFault;
 import static org.ferrohsm.core.fixture.GovernedToken.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.BufferedReader;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A token that the first release governed goes on as it was, also where a process was killed as it took it over. */
+/** A token that the first release governed keeps its counts and loses its open requests, also where a process was killed as it took it over. */
 @Tag("slow")
 @Tag("one-jdk")
 class FirstGovernanceTest {
@@ -46,12 +47,10 @@ class FirstGovernanceTest {
             Session session = fixture.login(0);
             UUID token = session.access().token();
             var governance = fixture.hsm.governance();
-            assertEquals(2, governance.requests(token).size());
+            assertEquals(List.of(), governance.requests(token));
+            assertEquals(RequestState.SUPERSEDED, governance.standing(token, approved));
             long release = fixture.only(session, Cko.CKO_PRIVATE_KEY, "release");
-            GovernedToken.sign(fixture, session, release, "approved once");
-            assertEquals(RequestState.CONSUMED, governance.standing(token, approved));
-            UUID waiting = governance.requests(token).get(0).request().id();
-            assertEquals(waiting, refused(() -> GovernedToken.sign(fixture, session, release, "waits")));
+            assertNotEquals(approved, refused(() -> GovernedToken.sign(fixture, session, release, "approved once")));
             long limited = fixture.only(session, Cko.CKO_PRIVATE_KEY, "limited");
             GovernedToken.sign(fixture, session, limited, "two");
             assertFault(
@@ -68,7 +67,7 @@ class FirstGovernanceTest {
     }
 
     @Test
-    void what_was_open_approved_and_counted_still_is() throws IOException {
+    void what_was_counted_still_is() throws IOException {
         FirstGovernance.unpack(folder);
         assertGoesOn();
     }

@@ -100,7 +100,7 @@ class ForgedFieldsTest {
                 .entries()
                 .keySet()
                 .forEach(name -> names.add(((CborValue.Text) name).value()));
-        assertEquals(3, names.size(), names::toString);
+        assertEquals(4, names.size(), names::toString);
         return names;
     }
 

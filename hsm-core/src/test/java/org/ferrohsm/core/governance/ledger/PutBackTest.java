@@ -3,14 +3,12 @@
 package org.ferrohsm.core.governance.ledger;
 
 import static org.ferrohsm.core.fault.FaultAssertions.assertFault;
-import static org.ferrohsm.core.fixture.GovernedToken.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.UUID;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Cku;
@@ -26,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Somebody who can write the database, and has no key, puts objects of a governed token back: none is used. */
+/** Rows that are put back into a token with approvers but no policy. CoveredStateTest has the tokens with a policy. */
 class PutBackTest {
     @TempDir
     Path folder;
@@ -37,7 +35,7 @@ class PutBackTest {
 
     @BeforeEach
     void open() {
-        governed = new GovernedToken(folder, Map.of("store", "memory:"));
+        governed = new GovernedToken(new HsmFixture(folder, Map.of("store", "memory:")), "", officer -> {});
         store = governed.fixture.hsm.store().raw();
         session = governed.user();
     }
@@ -85,7 +83,7 @@ class PutBackTest {
     /** A key of before its tag: what the store had then, once the tag is there. */
     private void tag() {
         long key = governed.fixture.only(session, Cko.CKO_PRIVATE_KEY, "release");
-        governed.approve(refused(() -> governed.fixture.hsm.lifecycle().retag(session, key, "release")), governed.olga);
+
         governed.fixture.hsm.lifecycle().retag(session, key, "release");
     }
 
@@ -107,11 +105,11 @@ class PutBackTest {
         List<ObjectRow> before = rows();
         tag();
         List<ObjectRow> after = rows();
-        refused(() -> signAnew("release"));
+        signAnew("release");
         putBack(before);
         assertFault(Fault.DEVICE_ERROR, () -> signAnew("release"), "has been put back");
         putBack(after);
-        refused(() -> signAnew("release"));
+        signAnew("release");
     }
 
     @Test
@@ -138,7 +136,7 @@ class PutBackTest {
         putBack(before);
         assertFault(Fault.DEVICE_ERROR, () -> signAnew("release"), "do not match its recorded state");
         putBack(after);
-        refused(() -> signAnew("release"));
+        signAnew("release");
         assertEquals(true, state().containsKey("rows"));
     }
 
@@ -177,7 +175,6 @@ class PutBackTest {
         governed.fixture.hsm.objects().destroy(session, key);
         putBack(before);
         signAnew("there");
-        UUID request = refused(() -> governed.sign(session, governed.key(session, "new", "release"), "text"));
-        assertEquals(request, governed.request(request).request().id());
+        assertEquals(64, governed.sign(session, governed.key(session, "new", ""), "text").length);
     }
 }

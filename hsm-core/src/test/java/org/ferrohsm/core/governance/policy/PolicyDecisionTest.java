@@ -28,7 +28,7 @@ class PolicyDecisionTest {
     private static PolicyDocument policy(String byDefault, String... rules) {
         return PolicyReader.read(
                 """
-                {"ferrohsm-policy": 1, "version": 1, "default": "%s",
+                {"ferrohsm-policy": 3, "version": 1, "default": "%s",
                  "administration": {"approvals": [{"group": "officers", "count": 1}]},
                  "rules": [
                 %s]}

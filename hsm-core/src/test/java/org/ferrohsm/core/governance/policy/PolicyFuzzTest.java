@@ -4,7 +4,6 @@ package org.ferrohsm.core.governance.policy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,7 +50,7 @@ class PolicyFuzzTest {
                     policy.decide(List.of(Ask.called(operation, KEY)), null, RequesterId.parse("uid:1"), Instant.EPOCH)
                             .reason());
         }
-        if (!policy.administersEverything()) {
+        if (policy.isOutdated()) {
             upgrade(input, policy);
         }
     }
@@ -59,7 +58,7 @@ class PolicyFuzzTest {
     private static void upgrade(byte[] input, PolicyDocument policy) {
         try {
             PolicyDocument after = PolicyUpgrade.of(input, 0).after();
-            assertTrue(after.administered().containsAll(policy.administered()));
+            assertEquals(policy.administered(), after.administered());
             assertEquals(policy.rules().size(), after.rules().size());
         } catch (HsmException e) {
             assertEquals(Fault.ARGUMENTS_BAD, e.fault());

@@ -4,6 +4,7 @@ package org.ferrohsm.core.governance.policy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -27,8 +28,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PolicyReaderTest {
     /** Has every field that there is. */
     private static final String WHOLE = """
-            {"ferrohsm-policy": 1, "version": 7, "description": "all of it", "default": "deny",
-             "administration": {"approvals": [{"group": "officers", "count": 2}], "operations": ["pin", "backup"],
+            {"ferrohsm-policy": 3, "version": 7, "description": "all of it", "default": "deny",
+             "administration": {"approvals": [{"group": "officers", "count": 2}], "except": ["pin", "prune"], "backups": "approve",
               "decide-within": "PT4H", "use-within": "PT5M"},
              "rules": [
               {"name": "release", "keys": {"tags": ["release"], "classes": ["private-key"], "labels": ["r*"]},
@@ -60,7 +61,7 @@ class PolicyReaderTest {
             delimiter = '|',
             value = {
                 // What is replaced | by what | the line and words of the refusal | whether the schema sees it
-                "'\"ferrohsm-policy\": 1' | '\"ferrohsm-policy\": 4' | line 1: \"ferrohsm-policy\" must be 1, 2 or 3 | true",
+                "'\"ferrohsm-policy\": 3' | '\"ferrohsm-policy\": 4' | line 1: \"ferrohsm-policy\" must be 1, 2 or 3 | true",
                 "'\"version\": 7' | '\"version\": 0' | line 1: \"version\" must be 1 or higher | true",
                 "'\"version\": 7, ' | '' | line 1: \"version\" is missing | true",
                 "'\"version\": 7' | '\"version\": 7.5' | line 1: 7.5 is not allowed here | true",
@@ -68,8 +69,8 @@ class PolicyReaderTest {
                 "'\"version\": 7' | '\"version\": 7, \"version\": 8' | line 1: Duplicate field | false",
                 "'\"description\"' | '\"comment\"' | line 1: unknown field \"comment\" | true",
                 "'\"deny\"' | '\"maybe\"' | line 1: \"default\" must be | true",
-                "'[\"pin\", \"backup\"]' | '[\"sign\"]' | line 2: administration cannot govern the operation \"sign\" | true",
-                "'[\"pin\", \"backup\"]' | '[]' | line 2: \"operations\" is empty: leave it out | true",
+                "'[\"pin\", \"prune\"]' | '[\"sign\"]' | line 2: \"except\" cannot name \"sign\" | true",
+                "'[\"pin\", \"prune\"]' | '[]' | line 2: \"except\" is empty: leave it out | true",
                 "'\"name\": \"release\"' | '\"name\": \"Release\"' | line 5: \"Release\" is not a valid name | true",
                 "'\"private-key\"' | '\"certificate\"' | line 5: \"classes\" can only contain private-key, public-key, secret-key | true",
                 "'\"sign\", \"export\"' | '\"policy\"' | line 5: there is no operation \"policy\" | true",
@@ -92,6 +93,22 @@ class PolicyReaderTest {
         assertEquals(Fault.ARGUMENTS_BAD, refusal.fault());
         assertTrue(String.valueOf(refusal.getMessage()).contains(why), refusal.getMessage());
         assertEquals(schemaSeesIt, !bySchema(document).isEmpty());
+    }
+
+    @Test
+    void format_1_administers_everything_and_backups_only_if_it_lists_them() {
+        String first = WHOLE.replace("\"ferrohsm-policy\": 3", "\"ferrohsm-policy\": 1")
+                .replace("\"except\": [\"pin\", \"prune\"], \"backups\": \"approve\"", "\"operations\": [\"pin\"]");
+
+        PolicyDocument policy = PolicyReader.read(first.getBytes(UTF_8));
+        PolicyDocument withBackups =
+                PolicyReader.read(first.replace("\"pin\"", "\"backup\"").getBytes(UTF_8));
+
+        assertEquals(List.of(), policy.excepted());
+        assertFalse(policy.administered().contains(GovernedOperation.BACKUP));
+        assertEquals(List.of(), withBackups.excepted());
+        assertTrue(withBackups.administered().contains(GovernedOperation.BACKUP));
+        assertEquals(List.of(), bySchema(first));
     }
 
     @Test

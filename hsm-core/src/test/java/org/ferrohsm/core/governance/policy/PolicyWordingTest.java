@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 
 class PolicyWordingTest {
     private static final PolicyDocument POLICY = PolicyReader.read("""
-            {"ferrohsm-policy": 1, "version": 1, "default": "deny",
-             "administration": {"approvals": [{"group": "admins", "count": 2}], "operations": ["pin"]},
+            {"ferrohsm-policy": 3, "version": 1, "default": "deny",
+             "administration": {"approvals": [{"group": "admins", "count": 2}]},
              "rules": [
               {"name": "release", "keys": {"tags": ["release", "beta"]}, "operations": ["sign"], "passkeys": "allow",
                "mechanisms": ["CKM_ECDSA"], "accounts": ["client:ci"], "activation": {"uses": 5}, "decide-within": "P3D", "use-within": "PT90M",
@@ -48,7 +48,8 @@ class PolicyWordingTest {
                 Keys tagged "beta" are on hold, and cannot be destroyed: "case 17".
                 - They are rotated after 90 days.
                 Administration needs the approval of 2 people from "admins".
-                - This covers changes to the policy, approvers, clients and seals; changes to the tags or state of a key; setting a PIN.
+                - This covers every administrative act, also those that later releases add.
+                - Making a backup needs no approval.
                 - Suspending a key, removing a client and revoking a credential never wait for approval.
                 - Approvers have 24 hours to decide, with a key file. An approval lasts 1 hour.
                 """,

@@ -28,7 +28,7 @@ class RuleModuleTest {
     private static PolicyDocument policy(String rule) {
         return PolicyReader.read(
                 """
-                {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+                {"ferrohsm-policy": 3, "version": 1, "default": "allow",
                  "administration": {"approvals": [{"group": "board", "count": 1}]},
                  "rules": [{"name": "it", "keys": {}, %s}]}""".formatted(rule.replace('\'', '"').replace("DIGEST", DIGEST)).getBytes(StandardCharsets.UTF_8));
     }

@@ -118,7 +118,7 @@ class UpkeepTest {
         store.settings.put("audit.archive.records", "5");
         try (GovernedToken governed = new GovernedToken(store.open())) {
             HsmFixture fixture = governed.fixture;
-            governed.apply(governed.officer(), GovernedToken.next(2), governed.olga);
+            governed.apply(governed.officer(), GovernedToken.NEXT, governed.olga);
             Step archive = step(fixture, Upkeep.ARCHIVE);
             assertEquals(Outcome.DUE, archive.outcome());
             assertTrue(archive.text().contains("votes: run `ferrohsm audit prune`"), archive.text());
@@ -236,7 +236,7 @@ class UpkeepTest {
     void the_votes_of_ended_requests_are_copied_and_watched_like_their_archive() throws IOException {
         store.settings.put("backup.to", store.place + " " + place);
         // Its first policy was voted on.
-        new GovernedToken(store.open()).close();
+        new GovernedToken(store.open(), GovernedToken.excepting(GovernedToken.POLICY, "prune"), first -> {}).close();
         store.later = Duration.ofDays(1);
         try (HsmFixture fixture = store.open()) {
             fixture.hsm.continuousBackups().flush();
@@ -256,7 +256,8 @@ class UpkeepTest {
     @Test
     void archiving_waits_three_days_for_a_webhook_that_has_not_sent_its_events() {
         store.settings.put("audit.archive.records", "1");
-        try (GovernedToken governed = new GovernedToken(store.open())) {
+        try (GovernedToken governed =
+                new GovernedToken(store.open(), GovernedToken.excepting(GovernedToken.POLICY, "prune"), first -> {})) {
             Session officer = governed.officer();
             Runnable add = () -> governed.fixture
                     .hsm

@@ -24,7 +24,7 @@ final class Site implements AutoCloseable {
     static final String ALICE = " --token acme --pin env:ALICE";
     static final String OLGA = " --token acme --so-pin env:OLGA";
     static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": %d, "default": "allow",
+            {"ferrohsm-policy": 3, "version": %d, "default": "allow",
              "administration": {"approvals": [{"group": "board", "count": %d}]},
              "rules": [{"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign"],
                         "approvals": [{"group": "board", "count": 2}], "decide-within": "P7D",

@@ -24,7 +24,7 @@ import org.ferrohsm.rest.boot.ServiceInThisJvm;
 /** A store with a year of mixed use that ends today, and with the things that an auditor should find. */
 final class Year implements AutoCloseable {
     private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": %d, "default": "allow",
+            {"ferrohsm-policy": 3, "version": %d, "default": "allow",
              "administration": {"approvals": [{"group": "board", "count": 2}]},
              "rules": [{"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign"],
                         "approvals": [{"group": "board", "count": 2}], "decide-within": "P7D",

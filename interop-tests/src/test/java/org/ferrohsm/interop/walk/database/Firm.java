@@ -23,8 +23,8 @@ final class Firm {
     private static final Pattern REQUEST = Pattern.compile("request ([0-9a-f-]{36})");
 
     private static final String POLICY = """
-            {"ferrohsm-policy": %d, "version": %d, "default": "allow",
-             "administration": {"approvals": [{"group": "all", "count": 1}], %s},
+            {"ferrohsm-policy": 3, "version": %d, "default": "allow",
+             "administration": {"approvals": [{"group": "all", "count": 1}], "backups": "approve"},
              "rules": [
               {"name": "release", "keys": {"tags": ["release"%s]}, "operations": ["sign", "destroy"],
                "approvals": [{"group": "all", "count": 1}]},
@@ -35,7 +35,7 @@ final class Firm {
             """;
 
     private final Node node;
-    private int format = 2;
+
     private String credential = "";
 
     Firm(Node node) {
@@ -73,17 +73,12 @@ final class Firm {
                 () -> approved(() -> node.run("token set-pin --pin env:OLD_PIN --new-pin env:PIN")));
     }
 
-    /** Release 1.0.0 has no way back. */
     private void forgetOfficersPin() {
-        if (format == 2) {
-            approved(() -> node.run("token set-pin --so --pin env:SO_PIN --new-pin env:OLD_PIN"));
-        }
+        approved(() -> node.run("token set-pin --so --pin env:SO_PIN --new-pin env:OLD_PIN"));
     }
 
     private void replaceOfficersPin() {
-        if (format == 2) {
-            approved(() -> asUser("token reset-so-pin --new-pin env:SO_PIN"));
-        }
+        approved(() -> asUser("token reset-so-pin --new-pin env:SO_PIN"));
     }
 
     private void begin() {
@@ -96,22 +91,10 @@ final class Firm {
                 .succeeded();
     }
 
-    /** Release 1.0.0 refuses version 2, and gets a policy of version 1 that administers the same. */
     private void applyPolicy(int version, String moreTags) {
-        if (node.asOfficer("policy apply {}", policy(version, moreTags)).text().contains("ferrohsm-policy")) {
-            format = 1;
-        }
-        Object file = policy(version, moreTags);
+        Object file =
+                node.write("policy.json", POLICY.formatted(version, moreTags).getBytes(UTF_8));
         approved(() -> node.asOfficer("policy apply {}", file));
-    }
-
-    private Object policy(int version, String moreTags) {
-        String administered = format == 2
-                ? "\"backups\": \"approve\""
-                : "\"operations\": [\"pin\", \"initialise\", \"backup\", \"attributes\"]";
-        return node.write(
-                "policy.json",
-                POLICY.formatted(format, version, administered, moreTags).getBytes(UTF_8));
     }
 
     private void generate(String label, String tags) {

@@ -54,8 +54,8 @@ class FetchRuleForOwnerTest {
         return server.node.write(name, json.replace('\'', '"').getBytes(UTF_8));
     }
 
-    private Path nextPolicy(int format, String fields) {
-        return write("next.json", "{'ferrohsm-policy': " + format + ", 'version': 2, " + ADMINISTRATION + fields + "}");
+    private Path nextPolicy(String fields) {
+        return write("next.json", "{'ferrohsm-policy': 3, 'version': 2, " + ADMINISTRATION + fields + "}");
     }
 
     private String replaceOwners(String options) {
@@ -144,7 +144,7 @@ class FetchRuleForOwnerTest {
         server.govern("'default': 'allow'");
 
         String said = server.node
-                .asOfficer("policy apply {}", nextPolicy(1, fetchFor("dba")))
+                .asOfficer("policy apply {}", nextPolicy(fetchFor("dba")))
                 .text();
 
         assertLacks("no longer", said + requests());
@@ -156,7 +156,7 @@ class FetchRuleForOwnerTest {
         server.govern(fetchFor("dba"));
 
         String said = server.node
-                .asOfficer("policy apply {}", nextPolicy(1, fetchFor("ops")))
+                .asOfficer("policy apply {}", nextPolicy(fetchFor("ops")))
                 .text();
 
         assertSays("Warning: " + LOSS, said);
@@ -179,7 +179,7 @@ class FetchRuleForOwnerTest {
         UUID guarded = server.register("master");
         server.govern("'default': 'allow'");
         Path policy = nextPolicy(
-                2, fetchFor("dba").replace("'accounts'", "'approvals': [{'group': 'all', 'count': 1}], 'accounts'"));
+                fetchFor("dba").replace("'accounts'", "'approvals': [{'group': 'all', 'count': 1}], 'accounts'"));
         server.approved(() -> server.node.asOfficer("policy apply {}", policy));
         server.edit(guarded, named("aside"));
         UUID known = server.register("known");
@@ -235,7 +235,7 @@ class FetchRuleForOwnerTest {
         List<String> clients = addClients(3);
         server.govern(fetchFor("dba"));
 
-        server.node.asOfficer("policy apply {}", nextPolicy(1, fetchFor("ops")));
+        server.node.asOfficer("policy apply {}", nextPolicy(fetchFor("ops")));
 
         String shown = requests();
         clients.forEach(name -> assertSays("the client " + name + " can then no longer fetch", shown));
@@ -296,13 +296,13 @@ class FetchRuleForOwnerTest {
     void losses_that_do_not_fit_are_counted_and_do_not_stop_a_new_policy() {
         List<String> clients = addClients(12);
         server.govern("'default': 'allow'");
-        Path second = nextPolicy(2, fetchFor("dba"));
+        Path second = nextPolicy(fetchFor("dba"));
         server.approved(() -> server.node.asOfficer("policy apply {}", second));
         // Each loss quotes these accounts, so only five fit.
         String others = IntStream.range(10, 60)
                 .mapToObj(i -> "somebody-elsewhere-" + i)
                 .collect(Collectors.joining("', 'owner:"));
-        write("next.json", "{'ferrohsm-policy': 2, 'version': 3, " + ADMINISTRATION + fetchFor(others) + "}");
+        write("next.json", "{'ferrohsm-policy': 3, 'version': 3, " + ADMINISTRATION + fetchFor(others) + "}");
 
         assertSays("Warning: " + LOSS, apply("'policy': 'next.json', ", "dba", clients));
 
@@ -313,7 +313,7 @@ class FetchRuleForOwnerTest {
     @Test
     void a_file_whose_policy_takes_keys_from_an_unchanged_client_is_announced() {
         server.govern(fetchFor("dba"));
-        nextPolicy(1, fetchFor("ops"));
+        nextPolicy(fetchFor("ops"));
 
         assertSays("Warning: " + LOSS, apply("'policy': 'next.json', ", "dba"));
         assertSays(LOSS, requests());
@@ -322,7 +322,7 @@ class FetchRuleForOwnerTest {
     @Test
     void a_file_that_replaces_the_owner_in_both_the_client_and_the_rule_changes_no_fetch() {
         server.govern(fetchFor("dba"));
-        nextPolicy(1, fetchFor("ops"));
+        nextPolicy(fetchFor("ops"));
 
         assertLacks("can then", apply("'policy': 'next.json', ", "ops") + requests());
     }

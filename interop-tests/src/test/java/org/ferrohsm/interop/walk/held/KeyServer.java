@@ -130,7 +130,7 @@ final class KeyServer implements AutoCloseable {
                         node.write("ann.pub", ANN.open().getBytes(UTF_8)))
                 .succeeded();
         String policy =
-                "{'ferrohsm-policy': 1, 'version': 1, 'administration': {'approvals': [{'group': 'all', 'count': 1}]}, "
+                "{'ferrohsm-policy': 3, 'version': 1, 'administration': {'approvals': [{'group': 'all', 'count': 1}]}, "
                         + fields + "}";
         Path file = node.write("policy.json", policy.replace('\'', '"').getBytes(UTF_8));
         approved(() -> node.asOfficer("policy apply {}", file));

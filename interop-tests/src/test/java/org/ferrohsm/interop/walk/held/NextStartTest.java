@@ -50,8 +50,8 @@ class NextStartTest {
         server.close();
     }
 
-    private Path policy(int format, String fields) {
-        String text = "{'ferrohsm-policy': " + format + ", 'version': 2, " + fields + "}";
+    private Path policy(String fields) {
+        String text = "{'ferrohsm-policy': 3, 'version': 2, " + fields + "}";
         return server.node.write("next.json", text.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
     }
 
@@ -62,7 +62,7 @@ class NextStartTest {
 
     private void guard(String fields) {
         server.govern("'default': 'allow'");
-        Path file = policy(2, fields);
+        Path file = policy(fields);
         server.approved(() -> server.node.asOfficer("policy apply {}", file));
     }
 
@@ -157,7 +157,7 @@ class NextStartTest {
         server.register("free");
         server.govern("'default': 'allow'");
         assertFalse(server.node.asUser("doctor --keys").text().contains("cannot fetch"));
-        Path file = policy(1, "'administration': {'approvals': [{'group': 'all', 'count': 1}]}, " + NO_EXPORT);
+        Path file = policy("'administration': {'approvals': [{'group': 'all', 'count': 1}]}, " + NO_EXPORT);
         String loss = "the client db can then no longer fetch its keys db/kept*";
 
         String said = server.node.asOfficer("policy apply {}", file).text();

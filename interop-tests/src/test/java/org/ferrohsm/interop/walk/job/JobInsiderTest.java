@@ -24,8 +24,6 @@ import org.ferrohsm.interop.walk.Walks;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The job chooses the files, the format, the mechanism and the interface. Approvers vote only if {@code --file} says that the request
@@ -41,12 +39,10 @@ class JobInsiderTest {
     private final Map<String, String> findings = new TreeMap<>();
     private final Set<String> reached = new TreeSet<>();
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void every_signature_that_the_job_gets_verifies_only_for_what_the_approvers_were_shown(int version)
-            throws IOException {
+    @Test
+    void every_signature_that_the_job_gets_verifies_only_for_what_the_approvers_were_shown() throws IOException {
         int steps = Integer.getInteger("ferrohsm.walk.steps", 78);
-        try (Project project = new Project(folder, version, "")) {
+        try (Project project = new Project(folder, "")) {
             Walks.seeds("1").forEach(seed -> {
                 Random random = new Random(seed);
                 for (int step = 0; step < steps; step++) {
@@ -66,7 +62,7 @@ class JobInsiderTest {
 
     @Test
     void an_external_mu_gets_the_job_a_signature_only_of_the_file_that_the_approvers_have() throws IOException {
-        try (Project project = new Project(folder, 2, "")) {
+        try (Project project = new Project(folder, "")) {
             Random random = new Random(1);
             for (Route route : Route.of(Project.ML_DSA)) {
                 boolean isCommand = route.name().startsWith("key sign");
@@ -86,11 +82,9 @@ class JobInsiderTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void the_job_gets_no_certification_and_no_revocation_from_a_primary_key_or_its_subkey(int version)
-            throws IOException {
-        try (Project project = new Project(folder, version, "")) {
+    @Test
+    void the_job_gets_no_certification_and_no_revocation_from_a_primary_key_or_its_subkey() throws IOException {
+        try (Project project = new Project(folder, "")) {
             Node node = project.node;
             node.asUser("key generate --type ed25519 --label own").succeeded();
             node.asUser("key generate --type ed25519 --label spare").succeeded();

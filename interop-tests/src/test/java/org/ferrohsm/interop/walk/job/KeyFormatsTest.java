@@ -63,7 +63,7 @@ class KeyFormatsTest {
 
     @BeforeAll
     static void start() throws IOException {
-        project = new Project(folder, 2, RULES);
+        project = new Project(folder, RULES);
         node = project.node;
         file = node.write("job/app", "a program".getBytes(UTF_8));
     }

@@ -36,7 +36,7 @@ import org.ferrohsm.rest.boot.ServiceInThisJvm;
 /** A token whose keys sign after one vote, with its service and a job that has the PIN and an API token. */
 final class Project implements AutoCloseable {
     private static final String POLICY = """
-            {"ferrohsm-policy": %d, "version": 1, "default": "allow",
+            {"ferrohsm-policy": 3, "version": 1, "default": "allow",
              "administration": {"approvals": [{"group": "board", "count": 1}]},
              "rules": [{"name": "each", "keys": {"labels": ["key-*"]}, "operations": ["sign"],
                         "approvals": [{"group": "board", "count": 1}]}%s]}
@@ -72,7 +72,7 @@ final class Project implements AutoCloseable {
     private final ApproverKey ann;
 
     /** A release that cannot read that version of the policy gets version 1. {@code rules} are further ones, each after a comma. */
-    Project(Path home, int version, String rules) throws IOException {
+    Project(Path home, String rules) throws IOException {
         node = new Node(home, "memory:");
         node.start();
         node.asOfficer("token init --label acme --pin env:PIN").succeeded();
@@ -113,10 +113,8 @@ final class Project implements AutoCloseable {
         cryptoki = node.connect();
         user = cryptoki.open(0);
         user.login(TestTokens.pin(Node.PIN));
-        Path policy = node.write("policy.json", POLICY.formatted(version, rules).getBytes(UTF_8));
-        if (node.run("policy check {}", policy).text().contains("\"ferrohsm-policy\" must be 1")) {
-            node.write("policy.json", POLICY.formatted(1, rules).getBytes(UTF_8));
-        }
+        Path policy = node.write("policy.json", POLICY.formatted(rules).getBytes(UTF_8));
+
         approved(() -> node.asOfficer("policy apply {}", policy)).succeeded();
         service = new ServiceInThisJvm(node.environment(), Clock.systemUTC());
         web = new Web(service.url(), token);

@@ -34,7 +34,7 @@ enum Policy {
 
     byte[] text() {
         return """
-                {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+                {"ferrohsm-policy": 3, "version": 1, "default": "allow",
                  "administration": {"approvals": [{"group": "officers", "count": 1}]%s},
                  "rules": [{"name": "guarded", "keys": {"tags": ["guarded"]}, "operations": ["destroy"],
                             "approvals": [{"group": "custodians", "count": 1}]}],
@@ -42,7 +42,6 @@ enum Policy {
                    {"rotate-after": "PT2H", "archive-after": "PT2H", "trash-after": "PT2H", "purge-after": "PT2H"},
                    {"tags": ["kept"], "trash": "PT2H"},
                    {"tags": ["held"], "hold": "ask the legal department"}]}
-                """.formatted(this == STRICT ? ", \"operations\": [\"rotate\"]" : "")
-                .getBytes(UTF_8);
+                """.formatted(this == STRICT ? "" : ", \"except\": [\"rotate\"]").getBytes(UTF_8);
     }
 }

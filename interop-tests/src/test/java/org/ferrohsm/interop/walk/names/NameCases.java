@@ -29,14 +29,13 @@ abstract class NameCases {
 
     /** It lacks "attributes", and only the tag ties the key to its rule. */
     static final String BY_TAG = """
-            {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+            {"ferrohsm-policy": 3, "version": 1, "default": "allow",
              "administration": {"approvals": [{"group": "admins", "count": 2}]},
              "rules": [{"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign"],
                         "approvals": [{"group": "release", "count": 2}]}]}
             """;
 
-    static final String BY_LABEL_TOO =
-            BY_TAG.replace("2}]},", "2}], \"operations\": [\"attributes\"]},").replace("2}]}]}", """
+    static final String BY_LABEL_TOO = BY_TAG.replace("2}]}]}", """
                     2}]}, {"name": "label", "keys": {"labels": ["release", "future"]}, "operations": ["destroy"],
                            "approvals": [{"group": "admins", "count": 2}]}]}""");
 

@@ -123,9 +123,7 @@ final class Assets {
     /** Puts the strongest policy that the product knows in force. */
     void govern() {
         site.node.asUser("key tag root --tags ca").succeeded();
-        Answer answer = site.govern(Site.VERSION_2, RULES);
-        (answer.text().contains("\"ferrohsm-policy\" must be 1") ? site.govern(Site.VERSION_1, RULES) : answer)
-                .succeeded();
+        site.govern(Site.ADMINISTRATION, RULES).succeeded();
     }
 
     /** The CA's next list. */

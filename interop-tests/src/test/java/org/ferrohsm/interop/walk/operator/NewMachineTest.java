@@ -70,7 +70,7 @@ class NewMachineTest {
             old.node
                     .asOfficer("client certificate web --san dns:web --account 61991 --ca {}", ca)
                     .succeeded();
-            old.govern(Site.VERSION_2, RULE).succeeded();
+            old.govern(Site.ADMINISTRATION, RULE).succeeded();
             String secret = old.approved(() -> old.enrol(Site.SO, "db1", FINGERPRINT))
                     .succeeded()
                     .result();

@@ -2,10 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.interop.walk.operator;
 
+import static org.ferrohsm.interop.walk.operator.Site.ADMINISTRATION;
 import static org.ferrohsm.interop.walk.operator.Site.HOLDER;
 import static org.ferrohsm.interop.walk.operator.Site.SO;
-import static org.ferrohsm.interop.walk.operator.Site.VERSION_1;
-import static org.ferrohsm.interop.walk.operator.Site.VERSION_2;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -27,8 +26,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The database "db1" belongs to dba, and the client "lab" to olga. The SO has chosen both PINs, before the policy. */
 class PinsAndCredentialsTest {
@@ -60,9 +57,9 @@ class PinsAndCredentialsTest {
         site.close();
     }
 
-    private void govern(String version) {
+    private void govern() {
         site.govern(
-                        version,
+                        ADMINISTRATION,
                         "{'name': 'db1', 'keys': {'labels': ['db1/*']}, 'operations': ['destroy'], 'effect': 'deny'}")
                 .succeeded();
     }
@@ -129,8 +126,8 @@ class PinsAndCredentialsTest {
     }
 
     @Test
-    void under_version_2_the_so_chooses_no_persons_pin_and_people_change_their_own_without_votes() {
-        govern(VERSION_2);
+    void the_so_chooses_no_persons_pin_and_people_change_their_own_without_votes() {
+        govern();
 
         assertContains(site.addUser("new", "chosen-by-so").text(), "ferrohsm user request new");
         assertContains(site.resetPin("dba:another").text(), "ferrohsm user request dba");
@@ -143,7 +140,7 @@ class PinsAndCredentialsTest {
 
     @Test
     void an_approval_fits_only_the_pin_whose_fingerprint_it_shows() throws Exception {
-        govern(VERSION_2);
+        govern();
         JsonNode own = request("dba");
         JsonNode forged = request("dba");
 
@@ -179,7 +176,7 @@ class PinsAndCredentialsTest {
     void a_pin_that_the_so_may_know_stays_marked_until_approvers_have_seen_a_fingerprint() {
         JsonNode unseen = request("dba");
         enrol(unseen, " --replace").succeeded();
-        govern(VERSION_2);
+        govern();
         site.changePin(unseen.get("pin").asText(), "dba:changed").succeeded();
         assertContains(denied(() -> apiToken("dba:changed", "db1")), KNOWN);
 
@@ -190,28 +187,22 @@ class PinsAndCredentialsTest {
     }
 
     @Test
-    void under_version_1_a_request_for_a_pin_says_what_it_grants_and_the_so_ends_a_confirmation() {
-        govern(VERSION_1);
+    void a_request_for_a_client_says_whether_the_so_may_know_its_owners_pin() {
+        govern();
+        Supplier<Answer> moreRights = () -> site.putClient("ci", List.of("dba"), List.of(Right.SIGN));
+        assertContains(denied(moreRights), KNOWN);
+
         JsonNode own = request("dba");
         site.approved(() -> enrol(own, " --replace")).succeeded();
-        Supplier<Answer> moreRights = () -> site.putClient("ci", List.of("dba"), List.of(Right.SIGN));
+
         assertEquals(
                 "add the client ci; owners: dba; rights: sign; keys: ci/*; dba needs no votes to get credentials for ci",
                 denied(moreRights));
-
-        assertEquals(
-                "set the PIN of the user dba; the SO chooses it, and so can log in as dba; dba owns the client db1, which can"
-                        + " fetch its keys db1/* and has the rights kmip, create, fetch, edit, destroy, and dba needs no"
-                        + " votes to get credentials for it",
-                approved(() -> site.resetPin(DBA)));
-        site.resetPin(DBA).succeeded();
-        assertContains(denied(moreRights), KNOWN);
-        apiToken(DBA, "db1").succeeded();
     }
 
     @Test
-    void under_version_2_each_credential_of_a_client_that_can_fetch_needs_votes() {
-        govern(VERSION_2);
+    void each_credential_of_a_client_that_can_fetch_needs_votes() {
+        govern();
         for (String login : List.of(SO, DBA)) {
             List<Supplier<Answer>> calls = List.of(
                     () -> apiToken(login, "db1"), () -> site.enrol(login, "db1", OTHER), () -> jwt(login, "db1", "db"));
@@ -225,7 +216,7 @@ class PinsAndCredentialsTest {
 
     @Test
     void an_approval_of_the_right_to_fetch_covers_only_the_credentials_that_it_names() {
-        govern(VERSION_2);
+        govern();
         apiToken(OLGA, "lab").succeeded();
         Supplier<Answer> fetch = () -> site.putClient("lab", List.of("olga"), HOLDER);
         assertContains(approved(fetch), "whoever holds a credential that lab already has (");
@@ -235,10 +226,9 @@ class PinsAndCredentialsTest {
         denied(fetch);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {VERSION_1, VERSION_2})
-    void a_certificate_moves_to_another_client_only_with_votes(String version) {
-        govern(version);
+    @Test
+    void a_certificate_moves_to_another_client_only_with_votes() {
+        govern();
         site.revoke(SO, "db1").succeeded();
         assertContains(denied(() -> site.enrol(OLGA, "lab", CERTIFICATE)), "has belonged to the client db1");
 
@@ -254,12 +244,11 @@ class PinsAndCredentialsTest {
         site.enrol(OLGA, "lab", CERTIFICATE).succeeded();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {VERSION_1, VERSION_2})
-    void a_jwt_subject_is_neither_shared_nor_taken_by_a_pattern_without_votes(String version) {
+    @Test
+    void a_jwt_subject_is_neither_shared_nor_taken_by_a_pattern_without_votes() {
         site.putClient("ci", List.of("dba"), List.of(Right.SIGN)).succeeded();
         jwt(DBA, "ci", "repo:acme/app").succeeded();
-        govern(version);
+        govern();
         denied(() -> jwt(OLGA, "lab", "repo:acme/app"));
         site.revoke(SO, "ci").succeeded();
 
@@ -270,18 +259,18 @@ class PinsAndCredentialsTest {
     }
 
     @Test
-    void under_version_1_an_owner_moves_an_identity_among_their_own_clients() {
+    void an_owner_needs_votes_to_move_an_identity_among_their_own_clients() {
         site.putClient("db2", List.of("dba"), HOLDER).succeeded();
-        govern(VERSION_1);
+        govern();
         site.revoke(DBA, "db1").succeeded();
 
-        site.enrol(DBA, "db2", CERTIFICATE).succeeded();
+        assertContains(denied(() -> site.enrol(DBA, "db2", CERTIFICATE)), "has belonged to the client db1");
     }
 
     @Test
-    void under_version_2_an_edited_file_does_not_take_another_clients_callers() {
+    void an_edited_file_does_not_take_another_clients_callers() {
         jwt(SO, "db1", "db").succeeded();
-        govern(VERSION_2);
+        govern();
         String secret = jwt(OLGA, "lab", "own").succeeded().result();
 
         Answer answer = Answer.of(() -> {

@@ -65,7 +65,7 @@ class RecoveryUnderQuorumTest {
             site.user.change(
                     site.user.search(release)[0],
                     Template.builder().put(Cka.CKA_EXTRACTABLE, false).build());
-            site.govern(Site.VERSION_2 + FINAL, RULES).succeeded();
+            site.govern(Site.ADMINISTRATION + FINAL, RULES).succeeded();
             for (String change : List.of(
                     "key tag release --tags release",
                     "key tag person --tags personal",
@@ -118,7 +118,7 @@ class RecoveryUnderQuorumTest {
             node.run("backup create {}", backup).succeeded();
             kmip.changeState(client, first, State.DESTROYED, "");
             daysAgo.set(0);
-            site.govern(Site.VERSION_1, RULES).succeeded();
+            site.govern(Site.ADMINISTRATION, RULES).succeeded();
             site.approved(() -> node.asUser("key purge db1/master")).succeeded();
 
             site.approved(() -> node.asUser("key recover db1/master --from {}", backup))

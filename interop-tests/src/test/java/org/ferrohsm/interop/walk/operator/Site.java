@@ -41,11 +41,8 @@ final class Site implements AutoCloseable {
     /** The login with the shared SO PIN. Any other is {@code NAME:PIN}. */
     static final String SO = Node.SO_PIN;
 
-    static final String VERSION_1 =
-            "'ferrohsm-policy': 1, 'administration': {'approvals': [{'group': 'all', 'count': 2}],"
-                    + " 'operations': ['pin', 'initialise', 'rotate', 'attributes']}";
-    static final String VERSION_2 =
-            "'ferrohsm-policy': 2, 'administration': {'approvals': [{'group': 'all', 'count': 2}]}";
+    static final String ADMINISTRATION =
+            "'ferrohsm-policy': 3, 'administration': {'approvals': [{'group': 'all', 'count': 2}]}";
     static final List<Right> HOLDER = List.of(Right.KMIP, Right.CREATE, Right.FETCH, Right.EDIT, Right.DESTROY);
 
     private static final Map<String, KeyPair> APPROVERS = Stream.of("ann", "bob", "eve")

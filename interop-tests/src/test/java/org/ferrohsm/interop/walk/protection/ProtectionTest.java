@@ -147,15 +147,13 @@ class ProtectionTest extends ReleaseServerFixture {
                             server.approved("key destroy release@7 --yes" + USER);
                             server.upgrade();
                         });
-            case NODES -> throw new AssertionError("OlderNodeTest has that case, which needs PostgreSQL");
+
             case CHECKED -> new Case(() -> {}, "doctor --keys", () -> {});
         };
     }
 
     @ParameterizedTest
-    @EnumSource(
-            mode = EnumSource.Mode.EXCLUDE,
-            names = {"CHECKED", "NODES"})
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CHECKED")
     void each_condition_has_a_bad_store_and_a_remedy_that_works(Condition condition) throws Throwable {
         Case tried = caseOf(condition);
         tried.spoil.execute();
@@ -168,7 +166,7 @@ class ProtectionTest extends ReleaseServerFixture {
                         ? gaps.contains(condition.toString())
                         : Set.copyOf(gaps).equals(Set.of(condition.toString())),
                 bad.text());
-        assertEquals(isVersion1 ? 0 : PROBLEMS, bad.code(), bad.text());
+        assertEquals(PROBLEMS, bad.code(), bad.text());
         String said = bad.json().findValuesAsText("detail") + " " + bad.json().findValuesAsText("advice");
         assertTrue(said.contains(": NOT protected") && said.contains(tried.words), said);
 
@@ -187,9 +185,8 @@ class ProtectionTest extends ReleaseServerFixture {
     private void underVersion1(String profile, Executable beforePolicy) throws Throwable {
         server.close();
         server = ReleaseServer.unapplied(folder.resolve("old"), profile);
-        server.useVersion1();
         beforePolicy.execute();
-        server.apply();
+        server.applyAsMigrated();
     }
 
     private void startAgain() throws IOException {

@@ -14,6 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.ferrohsm.core.boot.MigratedPolicy;
 import org.ferrohsm.core.boot.TestTokens;
 import org.ferrohsm.core.governance.ApproverFiles;
 import org.ferrohsm.core.governance.people.ApproverKey;
@@ -138,17 +139,18 @@ final class ReleaseServer implements AutoCloseable {
         apply();
     }
 
-    /** Makes the file's policy the one that {@code setup} wrote in version 1 of the format. */
-    void useVersion1() throws IOException {
-        String text = Files.readString(file("policy.json"));
-        Files.writeString(
-                file("policy.json"),
-                text.replace("\"ferrohsm-policy\": 3", "\"ferrohsm-policy\": 1")
-                        .replace(", " + SAME_SIGNATURE, "")
-                        .replaceAll("\"formats\": \\[[^]]*],", "")
-                        .replace(
-                                "\"administration\": {",
-                                "\"administration\": {\"operations\": [\"pin\", \"initialise\", \"rotate\", \"attributes\"], "));
+    /** Applies the file as release 1 would have, with its policy in version 1 of the format. */
+    void applyAsMigrated() throws IOException {
+        String policy = Files.readString(file("policy.json"))
+                .replace("\"ferrohsm-policy\": 3", "\"ferrohsm-policy\": 1")
+                .replace(", " + SAME_SIGNATURE, "")
+                .replaceAll("\"formats\": \\[[^]]*],", "");
+        Files.writeString(file("policy.json"), policy);
+        String whole = Files.readString(file("ferrohsm.json"));
+        Files.writeString(file("ferrohsm.json"), whole.replaceFirst("\"policy\" ?: \"policy.json\",", ""));
+        apply();
+        Files.writeString(file("ferrohsm.json"), whole);
+        MigratedPolicy.put(node.runtime(), 0, policy);
     }
 
     void upgrade() {

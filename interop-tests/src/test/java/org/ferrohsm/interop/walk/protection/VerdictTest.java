@@ -214,7 +214,11 @@ class VerdictTest extends ReleaseServerFixture {
     @Test
     void the_first_change_shows_the_profile_to_its_approvers() throws IOException {
         try (ReleaseServer fresh = ReleaseServer.unapplied(folder.resolve("fresh"), "compat")) {
-            fresh.useVersion1();
+            // A policy with a quorum for keys would be refused.
+            Files.writeString(fresh.file("policy.json"), """
+                    {"ferrohsm-policy": 3, "version": 1, "default": "allow", "administration": {"approvals": [{"group": "admins", "count": 2}]},
+                     "rules": [{"name": "release", "keys": {"tags": ["release", "release-openpgp"]}, "operations": ["export"], "effect": "deny"}]}
+                    """);
             String id = fresh.node
                     .run("apply " + fresh.file("ferrohsm.json") + " --json" + SO)
                     .json()

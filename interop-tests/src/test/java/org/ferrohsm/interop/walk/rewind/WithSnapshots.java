@@ -33,7 +33,7 @@ abstract class WithSnapshots {
     private static final Pattern REQUEST = Pattern.compile("request ([0-9a-f-]{36})");
 
     private static final String POLICY = """
-            {"ferrohsm-policy": 2, "version": %d, "default": "allow",
+            {"ferrohsm-policy": 3, "version": %d, "default": "allow",
              "administration": {"approvals": [{"group": "all", "count": 1}]},
              "rules": [{"name": "old", "keys": {"labels": ["old"]}, "operations": ["sign"], %s}]}
             """;

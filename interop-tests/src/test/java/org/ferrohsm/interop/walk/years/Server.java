@@ -41,7 +41,7 @@ import org.ferrohsm.interop.walk.Node;
 /** The daemon's runtime with one token, its approvers, and the programs that stay connected to it. */
 final class Server implements AutoCloseable {
     private static final String POLICY = """
-            {"ferrohsm-policy": 2, "version": 1, "default": "allow",
+            {"ferrohsm-policy": 3, "version": 1, "default": "allow",
              "administration": {"approvals": [{"group": "all", "count": 2}]},
              "rules": [{"name": "release", "keys": {"labels": ["release"]}, "operations": ["sign", "destroy"],
                         "approvals": [{"group": "all", "count": 2}]}]}

@@ -1,0 +1,35 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.boot;
+
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.UUID;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.core.governance.ledger.GovernanceState;
+import org.ferrohsm.core.governance.ledger.GovernanceTime;
+import org.ferrohsm.core.governance.ledger.Ledger;
+import org.ferrohsm.core.seal.rotation.LayeredStore;
+import org.ferrohsm.platform.Host;
+
+/** Gives a token a policy as a migration leaves it: in any format, and without a look at the token's keys or its profile. */
+public final class MigratedPolicy {
+    private MigratedPolicy() {}
+
+    public static void put(HsmRuntime hsm, long slot, String text) {
+        UUID token = hsm.slots().identities().get(slot);
+        Ledger ledger = new Ledger(
+                ((LayeredStore) hsm.store().raw()).innerKey(),
+                hsm.auditLog(),
+                new GovernanceTime(hsm.clock(), System::nanoTime, Host.boot()),
+                new SecureRandom());
+        hsm.transactions().write(tx -> {
+            GovernanceState state = ledger.readOrBegin(tx, token);
+            state.put(tx, state.policy(), text.getBytes(StandardCharsets.UTF_8), new byte[Long.BYTES]);
+            ledger.save(tx, state, List.of(AuditEvent.of(AuditAction.TOKEN_CHANGE)));
+            return true;
+        });
+    }
+}
