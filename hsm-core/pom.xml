@@ -80,6 +80,7 @@
             <configuration>
               <includes>
                 <include>org/ferrohsm/core/boot/TestTokens*</include>
+                <include>org/ferrohsm/core/boot/MigratedPolicy.class</include>
                 <include>org/ferrohsm/core/fixture/SteppedTime.class</include>
                 <include>org/ferrohsm/core/governance/Voter.class</include>
                 <include>org/ferrohsm/core/governance/ApproverFiles.class</include>

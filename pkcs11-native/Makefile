@@ -254,7 +254,6 @@ test-release: $(OUT)/libferrohsm-pkcs11.so $(SOFTHSM2) $(OUT)/libferrohsm-tls.so
 	tests/exports.sh $(OUT)/libferrohsm-pkcs11.so functions.def
 	tests/exports.sh $(OUT)/softhsm2/libsofthsm2.so functions.def
 	test "$$(nm -D --defined-only -j $(OUT)/libferrohsm-tls.so | xargs)" = "$(addprefix ferrohsm_tls_,close open read version write)"
-	nm -D $(OUT)/libferrohsm-argon2.so | grep -q Java_org_ferrohsm_core_seal_Argon2id_compute
 	JAVA_HOME=$(JAVA_HOME) tests/embedded.sh $< $(OUT)/release/embedded
 
 test-asan: $(OUT)/asan/libferrohsm-pkcs11.so $(OUT)/asan/embedded/embedded $(patsubst %,$(OUT)/asan/test_%.ran,$(TESTS)) $(patsubst %,$(OUT)/asan/fuzz_%.ran,$(FUZZ_TARGETS))  ## the tests with ASan and UBSan

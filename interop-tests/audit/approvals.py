@@ -76,7 +76,7 @@ def is_about(request: dict, text: bytes | None) -> bool:
     try:
         change = json.loads(text)
         canonical = json.dumps(change, ensure_ascii=False, separators=(",", ":"), sort_keys=True).encode()
-        if text != canonical or change["ferrohsm-change"] != 1:
+        if text != canonical or change["ferrohsm-change"] not in (1, 2):
             return False
         if request[5] == "CHANGE":
             return request[10] == digest(b"ferrohsm-change-v1", text)

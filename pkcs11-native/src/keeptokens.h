@@ -8,7 +8,7 @@
 
 /*
  * A program that sets SOFTHSM2_CONF believes that it has a token folder of its own, but this library shows it the user's tokens. The check is
- * here and not in the daemon, so that it also holds with the daemon of an earlier release.
+ * here, because the variable is in this process.
  */
 
 /* CKR_OK if the C_InitToken in `request` is for the free slot. Otherwise it prints why the call is refused. `send` is transport_call. */

@@ -59,7 +59,7 @@ class DailyChecksTest extends SealCommands {
     @Test
     void a_backup_that_needs_approval_names_the_token() throws IOException {
         operator.hasToken("demo");
-        govern("backup");
+        govern(APPROVED_BACKUPS);
         assertSays("in the token \"demo\" (slot:0), approval is needed", run(17, "backup create @backup"));
     }
 

@@ -111,10 +111,11 @@ abstract class LineTest extends CliTest {
 
     /** The same, where {@code free} lists the administrative operations that need no approval. */
     final void enact(String free, String fields) throws IOException {
-        Files.writeString(folder.resolve("policy"), """
+        Files.writeString(
+                folder.resolve("policy"), """
                 {"ferrohsm-policy": 3, "version": 1, "default": "allow",
-                 "administration": {"except": [%s], "approvals": [{"group": "board", "count": 1}]}, %s}
-                """.formatted(free, fields));
+                 "administration": {%s"approvals": [{"group": "board", "count": 1}]}, %s}
+                """.formatted(free.isEmpty() ? "" : "\"except\": [" + free + "], ", fields));
         ApproverFiles.write(folder.resolve("olga"), Operator.NEXT);
         run(ExitCode.OK, "approver enroll olga --group board --public %olga.pub --so-pin env:SO_PIN");
         approve(run(ExitCode.APPROVAL_NEEDED, "policy apply %policy --so-pin env:SO_PIN"));

@@ -19,7 +19,7 @@ class LostQuorumRunbookTest extends SealCommands {
         operator.hasToken("demo");
         operator.makesKey("aes:256", "old");
         reader.follow("backup.md", "once");
-        govern("backup");
+        govern(APPROVED_BACKUPS + ", \"except\": [\"initialise\"]");
         reader.means("OLD", "demo");
         reader.when("Create another token", () -> {
             reader.runs("token init --label next");

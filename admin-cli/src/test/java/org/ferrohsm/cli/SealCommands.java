@@ -12,6 +12,7 @@ import org.ferrohsm.core.governance.ApproverFiles;
 
 /** An operator who types whole lines. */
 abstract class SealCommands extends CliTest {
+    static final String APPROVED_BACKUPS = ", \"backups\": \"approve\"";
     static final String SHARES = " --threshold 2 --share @a --share @b --share @c";
 
     /** Returns everything that the command printed; an at sign stands for the test's folder. */
@@ -23,13 +24,12 @@ abstract class SealCommands extends CliTest {
         return outcome.out() + outcome.err();
     }
 
-    /** Puts a policy in force whose only administrator is Olga; {@code operation} is "backup" if backups need her approval too. */
-    final void govern(String operation) throws IOException {
+    /** Puts a policy in force whose only administrator is Olga, with further {@code terms} for the administration. */
+    final void govern(String terms) throws IOException {
         Files.writeString(folder.resolve("policy"), """
                 {"ferrohsm-policy": 3, "version": 1, "default": "allow",
                  "administration": {"approvals": [{"group": "board", "count": 1}]%s}}
-                """.formatted(
-                        operation.equals("backup") ? ", \"backups\": \"approve\"" : ""));
+                """.formatted(terms));
         ApproverFiles.write(folder.resolve("olga"), Operator.NEXT);
         run(0, "approver enroll olga --group board --public @olga.pub --so-pin env:SO_PIN");
         approve(run(17, "policy apply @policy --so-pin env:SO_PIN"), " --file @policy");

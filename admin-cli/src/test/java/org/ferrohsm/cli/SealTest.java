@@ -146,7 +146,7 @@ class SealTest extends SealCommands {
     @Test
     void an_erased_token_has_no_say_in_seals_and_backups_until_it_holds_a_key_again() throws IOException {
         operator.hasToken("demo");
-        govern("backup");
+        govern(APPROVED_BACKUPS);
         run(17, "backup create @backup");
         run(0, "token init --token demo --label erased --yes --so-pin env:SO_PIN --pin env:PIN");
 
@@ -163,7 +163,7 @@ class SealTest extends SealCommands {
     void a_token_that_was_initialised_twice_before_its_policy_keeps_its_say_while_it_has_no_keys() throws IOException {
         operator.hasToken("demo");
         run(0, "token init --token demo --label corrected --yes --so-pin env:SO_PIN --pin env:PIN");
-        govern("initialise");
+        govern("");
 
         run(17, "seal add mine --type file");
     }

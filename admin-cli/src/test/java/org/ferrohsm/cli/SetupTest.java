@@ -14,16 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.config.ConfigKey;
-import org.ferrohsm.store.fixture.PostgresServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,24 +73,6 @@ class SetupTest extends CliTest {
         assertEquals(0, setup(USUAL).code());
         JsonNode policy = new ObjectMapper().readTree(file("policy.json").toFile());
         assertEquals(List.of("again", "again"), policy.findValuesAsText("same-signature"));
-        assertApplyAccepts();
-    }
-
-    @Test
-    void beside_a_node_of_1_1_0_it_writes_a_policy_that_this_node_can_read() throws IOException, SQLException {
-        PostgresServer server = PostgresServer.shared();
-        String url = server.newStore();
-        operator.succeeds("store", "migrate", "--store", url);
-        try (Connection older = server.connect();
-                Statement sql = older.createStatement()) {
-            sql.execute("SET application_name = 'ferrohsm west 7'; SELECT pg_advisory_lock_shared(" + 0x4648534D
-                    + ", hashtext('" + PostgresServer.schema(url) + "'))");
-
-            Operator.Outcome outcome = setup(USUAL + " --store " + url);
-
-            assertTrue(outcome.err().contains("runs on west 7, so the policy lacks"), outcome.err());
-        }
-        assertTrue(Files.readString(file("policy.json")).contains("\"ferrohsm-policy\": 3"));
         assertApplyAccepts();
     }
 

@@ -130,6 +130,7 @@ class WaitTest extends CliTest {
 
     @Test
     void every_change_to_the_token_and_the_store_finishes_once_it_is_approved() {
+        free("user request alice --out @/alice.request");
         for (String line : List.of(
                 "policy apply @/2.json" + SO,
                 "approver enroll bob --group all,more --public @/bob.key.pub" + SO,
@@ -138,7 +139,7 @@ class WaitTest extends CliTest {
                 "client jwt ci --issuer https://id.example --subject job --audience hsm --out @/" + SO,
                 "issuer create login --url https://own.example --audience shop" + SO,
                 "issuer update login --audience bank" + SO,
-                "user add alice --new-pin env:NEXT" + SO,
+                "user add alice --request @/alice.request" + SO,
                 "token set-pin --new-pin env:PIN" + USER,
                 "token unlock --new-pin env:PIN" + SO,
                 "seal add paper --threshold 2 --share @/a --share @/b",

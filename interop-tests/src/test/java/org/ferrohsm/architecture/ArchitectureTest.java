@@ -210,12 +210,12 @@ class ArchitectureTest {
     }
 
     @Test
-    void the_module_of_the_values_exports_all_its_packages() throws IOException {
-        String descriptor = Files.readString(Path.of("../hsm-values/src/main/module/module-info.java"));
-        CLASSES.stream()
-                .filter(ProductClasses::isValue)
-                .map(JavaClass::getPackageName)
-                .forEach(name -> assertTrue(descriptor.contains("exports " + name + ";"), name));
+    void the_module_of_the_values_exports_only_the_faults() throws IOException {
+        assertEquals(
+                List.of("    exports org.ferrohsm.core.fault;"),
+                Files.readAllLines(Path.of("../hsm-values/src/main/module/module-info.java")).stream()
+                        .filter(line -> line.contains("exports "))
+                        .toList());
     }
 
     @Test

@@ -37,7 +37,8 @@ class UncheckedStoreRuleTest {
             token: PinGuard StoreCalls Transactions UncheckedStore
             # They open a store and wire its parts, or work on one that is not running.
             boot: AuditParts BackupParts ClientServices HsmAudit HsmConfig HsmRuntime HsmSalvage HsmSeals MaintenanceParts NewLog
-            boot: OldTokenFolder ProtectionParts RecoveryUpload RuntimeOpener ServiceParts StoreMaintenance StoreOpener Surroundings TokenParts TrialCopy
+            boot: OldTokenFolder ProtectionParts RecoveryUpload RuntimeOpener ServiceParts StoreMaintenance StoreMigration
+            boot: StoreOpener Surroundings TokenParts TrialCopy
             # They handle the root key, without which nothing can be compared.
             maintenance: RootRotation SealChanges SealService
             seal: RootKey RootKeys

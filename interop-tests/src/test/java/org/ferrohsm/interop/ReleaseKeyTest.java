@@ -266,8 +266,7 @@ class ReleaseKeyTest {
                 new KeyAction.Rotate(true),
                 new KeyAction.Rotate(false),
                 new KeyAction.Edit("gone", Optional.empty()),
-                new KeyAction.Edit("release", Optional.of("")),
-                new KeyAction.Configure(Optional.empty(), Optional.empty(), Optional.of(3600L)))) {
+                new KeyAction.Edit("release", Optional.of("")))) {
             assertTrue(perform("release", action).waiting().isPresent(), action.toString());
         }
         for (Runnable attempt : List.<Runnable>of(
@@ -277,6 +276,8 @@ class ReleaseKeyTest {
                         everyRight, "release", "ec:P-256", List.of(KeyUsage.SIGN), List.of(), Conditions.NONE),
                 () -> perform("release", new KeyAction.Configure(Optional.empty(), Optional.of(2L), Optional.empty())),
                 () -> perform("release", new KeyAction.Configure(Optional.of(2L), Optional.empty(), Optional.empty())),
+                () -> perform(
+                        "release", new KeyAction.Configure(Optional.empty(), Optional.empty(), Optional.of(3600L))),
                 () -> service.importVersion(everyRight, "release", new KeyOrder.Wrapped(DATA, "SHA-256")),
                 () -> service.createKeyWith(
                         everyRight,

@@ -37,7 +37,6 @@ public record Safekeeping(List<SealOperations.Recovery> seals) {
             return List.of("The store and its backups only open with the seal key " + files().get(0)
                     + ": keep a copy of that key in another place.");
         }
-
         List<String> lines = new ArrayList<>();
         seals.forEach(seal -> lines.add("The seal " + seal.name() + " " + seal.needs() + "."));
         if (!files().isEmpty()) {

@@ -191,7 +191,6 @@ public final class PolicyUpgradeVerb extends Verb {
                         rule -> lines.add(
                                 "Consider listing who may ask in the \"accounts\" of " + rule.named()
                                         + " before the vote. Otherwise `ferrohsm doctor` calls its keys protected only if each approver's account is on record."));
-
         return lines;
     }
 

@@ -80,7 +80,7 @@ public final class Documents {
         ObjectNode token = file.putObject("tokens").putObject(plan.token()).put("policy", POLICY);
         ObjectNode release = addKey(token, "release", Product.keyType(plan.products(), false), "release");
         if (Product.leavesTypeOpen(plan.products())) {
-            // Scripts for release 1.0.0 generate this key themselves.
+            // A script may have generated this key already, with the type that the tutorial uses.
             release.putArray("existing-types").add("ec:P-256");
             file.put("ferrohsm-apply", 2);
         }

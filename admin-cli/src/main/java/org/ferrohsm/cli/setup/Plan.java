@@ -41,7 +41,6 @@ record Plan(
         if (administrators.size() == quorum) {
             warnings.add("No administrator is spare: if one loses their key, the policy can never change again.");
         }
-
         return warnings;
     }
 

@@ -130,7 +130,6 @@ public final class Period {
             return fork(ProvenRecord.read(in, words[0], words[1]).record())
                     .orElseThrow(() -> in.wrong("is not a fork of this log"));
         });
-
         return new Period(period.parts, in.has(PastRoots.KEYWORD) ? PastRoots.read(in) : PastRoots.NONE, forks);
     }
 
@@ -148,7 +147,6 @@ public final class Period {
 
     /** Begins a file with the tallies, the forks and the past roots. */
     ProofWriter begin(Writer text, String kind, ProofScan scan, LogReading log, long[] sizes) {
-
         ProofWriter out = scan.begin(text, kind, FORMAT);
         parts.forEach(part -> out.line("tally", part.proven.text()));
         scan.found().stream()

@@ -67,7 +67,7 @@ final class TreeState {
         return Optional.ofNullable(tally);
     }
 
-    /** Since when leases end at midnight. An earlier release that makes a checkpoint drops this, and so it begins again {@code now}. */
+    /** Since when leases end at midnight. If the saved state lacks this, it begins {@code now}. */
     long leasesEndSince(long now) {
         return leasesEndSince == null ? now : Math.min(leasesEndSince, now);
     }

@@ -32,7 +32,7 @@ public record Claim(Callers callers, long rank, List<String> credentials, List<S
     private static final long WITH_CONDITIONS = 2;
     private static final int MOST_FORMER = 8;
 
-    /** Clients are stored among the ids, where release 1.0.0 takes them for credentials that have ended. */
+    /** Clients are stored among the ids of the credentials, with these prefixes. */
     private static final String CLIENT = "client:";
 
     private static final String FORMER = "former:";

@@ -13,8 +13,7 @@ import org.ferrohsm.audit.cbor.RowFields;
 import org.ferrohsm.core.governance.Registry;
 
 /**
- * When credentials were made, which tells those whose end a wrong time has put off. It is a row of its own, because release 1.0.0
- * could not read a client's row with one more field.
+ * When credentials were made, which tells those whose end a wrong time has put off.
  */
 final class CredentialStarts {
     private static final String ROW = "credential-starts";

@@ -119,7 +119,6 @@ public final class Administration {
 
     /** Refuses a policy whose version is not higher than that of the policy in force. */
     public static void requireNewer(PolicyDocument policy, PolicyDocument activePolicy) {
-
         if (policy.version() <= activePolicy.version()) {
             throw Fault.ARGUMENTS_BAD.because("the policy's version is " + policy.version() + ", and "
                     + activePolicy.version() + " is in force: use a higher version");

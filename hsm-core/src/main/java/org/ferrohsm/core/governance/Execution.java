@@ -264,7 +264,6 @@ final class Execution {
             requestStore.end(tx, state, record, RequestState.Event.SUPERSESSION, ClosingReason.APPROVALS_VOID, events);
             return null;
         }
-
         return record;
     }
 

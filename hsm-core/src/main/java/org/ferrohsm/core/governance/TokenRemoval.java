@@ -97,8 +97,7 @@ public record TokenRemoval(Governance governance) {
     }
 
     private static GovernedAction action(TokenDescription token, Requester requester, ActivePolicy policy) {
-        // Ask as STATE if the policy leaves INITIALISE free. STATE always needs the quorum, and approvers with release
-        // 1.0.0 know its name.
+        // Ask as STATE if the policy leaves INITIALISE free. STATE always needs the quorum.
         GovernedOperation operation = policy.policy().administered().contains(GovernedOperation.INITIALISE)
                 ? GovernedOperation.INITIALISE
                 : GovernedOperation.STATE;

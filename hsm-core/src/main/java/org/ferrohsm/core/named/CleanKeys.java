@@ -120,9 +120,8 @@ public final class CleanKeys {
         }
         TokenAccess access = user.access();
         Profile profile = access.rules().profile();
-        // The keys under an outdated policy have never been checked. With the profile compat none can be clean, but a
-        // migrated
-        // token must be able to replace its policy.
+        // The keys under an outdated policy have never been checked. With the profile compat none can be clean,
+        // but a migrated token must be able to replace its policy.
         Optional<PolicyDocument> checked =
                 guard.policy(access.token()).filter(inForce -> !inForce.isOutdated() || profile == Profile.COMPAT);
         if (checked.filter(PolicyDocument::protectsNames).isEmpty()) {

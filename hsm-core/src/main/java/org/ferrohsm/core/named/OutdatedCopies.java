@@ -23,7 +23,7 @@ import org.ferrohsm.crypto.object.HsmObject;
 /**
  * Detects a key in memory that lacks restrictions which the stored keys with its value have. The process that has the
  * key in memory makes this comparison itself, so nothing depends on the process that changed the stored key, which may
- * run on another node or be of an earlier release.
+ * run on another node.
  */
 public record OutdatedCopies(KeyRecords records, ValueIndex index) implements CopyGuard {
     /**

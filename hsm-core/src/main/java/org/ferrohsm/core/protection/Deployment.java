@@ -37,7 +37,6 @@ public record Deployment(
         List<Path> secrets,
         Optional<Path> verificationKey,
         Map<String, Optional<Instant>> anchors,
-
         Instant now) {
     private static final String ROOT = "uid:0";
     private static final Duration COMPARED_WITHIN = Duration.ofDays(3);
@@ -57,7 +56,6 @@ public record Deployment(
         secrets.stream()
                 .filter(Deployment::isPublic)
                 .forEach(file -> exposure(file).ifPresent(failures::add));
-
         anchor().ifPresent(failures::add);
         verificationKey.ifPresent(file -> failures.add(Condition.VERIFICATION_KEY.fails(
                 "the audit log's verification key is still on this machine, and whoever reads it can forge records",

@@ -61,7 +61,7 @@ final class CaRows {
         return revoked;
     }
 
-    /** The invalidity dates from imported lists. They have a row of their own, which release 1.0.0 does not read. */
+    /** The invalidity dates from imported lists. They have a row of their own. */
     SortedMap<BigInteger, Long> invalidSince() {
         SortedMap<BigInteger, Long> times = new TreeMap<>();
         rows.get(INVALID + summary.id())
@@ -239,7 +239,7 @@ final class CaRows {
         return prefix() + "serial/" + serial.toString(16);
     }
 
-    /** An earlier release erases a token without removing these rows, so each initialisation has its own. */
+    /** Each initialisation of the token has its own rows. */
     private String prefix() {
         return rows.initialisation() + "/" + summary.id() + "/";
     }

@@ -145,7 +145,6 @@ final class FormatGuard {
 
     private KeyFormats of(Session session, ActivePolicy activePolicy, HsmObject key) {
         PolicyDocument policy = activePolicy.policy();
-
         KeyFacts facts = GovernedAction.facts(key);
         if (policy.protects(facts)) {
             return KeyFormats.of(policy, facts, () -> isCertified(session, key, OpenPgpEntry::exists));

@@ -148,7 +148,6 @@ record OpenPgpWriter(BatchSigning signing, OpenPgpStore store) {
             return false;
         }
         boolean isVoted = policy.asksEachTime(GovernedOperation.SIGN, GovernedAction.facts(key));
-
         return policy.administered().contains(GovernedOperation.CERTIFICATE) && !(kind == Kind.ARRIVAL && isVoted);
     }
 

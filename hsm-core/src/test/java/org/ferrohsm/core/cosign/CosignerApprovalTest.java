@@ -167,13 +167,13 @@ class CosignerApprovalTest extends Federation {
                 Fault.FUNCTION_REJECTED,
                 () -> commit(ams, other, request, DATA, ann, bob),
                 "not for a signature with this key");
-        ams.asUser
+        ams.approved(() -> ams.asUser
                 .named()
                 .apply(
                         ams.user.handle(),
                         NamedChange.edit(
                                 NamedChange.Target.named("release"), Optional.of("release-old"), Optional.empty()),
-                        "");
+                        ""));
         assertFault(Fault.FUNCTION_REJECTED, () -> commit(ams, group, request, DATA, ann, bob), "another label");
     }
 

@@ -30,12 +30,15 @@ class ReturningKeyTest extends Federation {
         Group group = dealt(false);
         front.govern(Node.TWO_APPROVE);
         change(NamedChange.retag(Target.named("release"), "release"));
-        front.hsm
-                .objects()
-                .change(
-                        front.user,
-                        front.handle("release"),
-                        Template.builder().put(Cka.CKA_END_DATE, "20991231").build());
+        front.approved(() -> {
+            front.hsm
+                    .objects()
+                    .change(
+                            front.user,
+                            front.handle("release"),
+                            Template.builder().put(Cka.CKA_END_DATE, "20991231").build());
+            return true;
+        });
         AttributeSet before = front.key("release").attributes();
         change(NamedChange.destroy(Target.named("release")));
 

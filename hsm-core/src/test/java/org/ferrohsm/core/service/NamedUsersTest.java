@@ -238,10 +238,10 @@ class NamedUsersTest {
 
     @Test
     void a_new_initialisation_leaves_no_pin_by_name() {
-        governed.fixture
+        governed.administered(() -> governed.fixture
                 .hsm
                 .slots()
-                .initToken(governed.fixture.application, governed.slot, HsmFixture.pin(HsmFixture.SO_PIN), "anew");
+                .initToken(governed.fixture.application, governed.slot, HsmFixture.pin(HsmFixture.SO_PIN), "anew"));
         refuses(Fault.PIN_INCORRECT, Cku.CKU_USER, "dave", "dave-1234");
         refuses(Fault.PIN_INCORRECT, Cku.CKU_SO, "olga", "olga-1234");
     }

@@ -10,7 +10,7 @@ public final class SharedKey {
     /** CKA_FERROHSM_EPOCH: the group file, and its members' confirmations. */
     public static final long EPOCH = Cka.CKA_VENDOR_DEFINED | 0x46484d40L;
 
-    /** CKA_FERROHSM_SHARE. It is not CKA_VALUE, which an older release would take for a whole key. */
+    /** CKA_FERROHSM_SHARE. It is not CKA_VALUE, which is always a whole key. */
     public static final long SHARE = Cka.CKA_VENDOR_DEFINED | 0x46484d41L;
 
     /** CKA_FERROHSM_DEALING: the digest of the group file that has been approved to split or to replace this key. */

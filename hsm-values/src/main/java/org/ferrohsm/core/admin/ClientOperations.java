@@ -132,7 +132,7 @@ public interface ClientOperations {
 
         private static final Pattern KMIP = Pattern.compile("kmip:([0-9a-f]{64}):(.+)");
 
-        /** The {@code account} of a KMIP credential. No process has it either, so an earlier release refuses the credential. */
+        /** The {@code account} of a KMIP credential. No process has such an account. */
         public static String kmipAccount(String fingerprint, String service) {
             return "kmip:" + fingerprint + ":" + service;
         }
@@ -150,7 +150,7 @@ public interface ClientOperations {
                     + Instant.ofEpochMilli(expires).truncatedTo(ChronoUnit.SECONDS) + ")";
         }
 
-        /** Whether a failure is such a refusal. It has no reason of its own, since earlier releases would not know that. */
+        /** Whether a failure is such a refusal. */
         public static boolean isExpiry(HsmException failure) {
             return failure.fault() == Fault.PIN_INCORRECT
                     && NAMED.matcher(String.valueOf(failure.getMessage())).find();

@@ -8,8 +8,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The SHA-256 of a key's SubjectPublicKeyInfo, with which the description of a request ends. A field of its own would make every request
- * unreadable for earlier releases.
+ * The SHA-256 of a key's SubjectPublicKeyInfo, with which the description of a request ends, so that the votes cover it.
  */
 public final class KeyFingerprint {
     private static final String WORDS = "; the key's public key has the SHA-256 ";

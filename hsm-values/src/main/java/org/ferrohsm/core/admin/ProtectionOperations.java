@@ -67,7 +67,7 @@ public interface ProtectionOperations {
      * @param unverifiable what the verdicts assume, because the daemon cannot check it. Further remarks follow, each after {@link #NEXT_REMARK}
      */
     record Report(List<KeyVerdict> verdicts, boolean binding, boolean rehearsal, String unverifiable) {
-        /** Earlier releases print what follows it as the next sentence, so the wire needs no new field. */
+        /** Separates the remarks in {@code unverifiable}. */
         public static final String NEXT_REMARK = ".\n";
 
         public static final Report NONE = new Report(List.of(), false, false, "");

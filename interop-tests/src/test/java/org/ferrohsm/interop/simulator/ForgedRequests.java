@@ -34,7 +34,7 @@ final class ForgedRequests {
     /** Changes that no release writes. Each is given its digest in the request. */
     private static final List<String> WRONG_CHANGES = Stream.concat(
                     Stream.of(
-                            "{'ferrohsm-change':2,'items':[CLIENT]}",
+                            "{'ferrohsm-change':3,'items':[CLIENT]}",
                             "{'ferrohsm-change':1,'items':[CLIENT],'unknown':1}",
                             "{'ferrohsm-change':1, 'items':[CLIENT]}"),
                     Stream.of(

@@ -82,7 +82,6 @@ final class Policies {
     }
 
     private static Rules random(Dice dice, String use) {
-
         Map<String, Object> keys = switch (dice.word("selects", "tag", "tag", "label", "label", "pattern", "class")) {
             case "tag" -> Map.of("tags", List.of("release"));
             case "label" -> Map.of("labels", List.of("release"));

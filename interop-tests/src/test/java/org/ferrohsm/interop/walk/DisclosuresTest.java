@@ -91,7 +91,7 @@ class DisclosuresTest {
         sign(second, 1);
         clock.ahead = 1;
         sign(first, 2);
-        first.run("audit prune {}", file("archive")).succeeded();
+        approved(first, "audit prune " + file("archive"));
         second.run("key list --pin env:SO_PIN");
         approved(first, "seal rotate-root --yes");
         clock.ahead = 2;

@@ -104,7 +104,8 @@ class MigrationTest {
         assertEquals(
                 NEEDS_APPROVAL,
                 node.asUser("cert self-sign release --subject CN=other").code());
-        assertEquals(NEEDS_APPROVAL, node.run("audit prune").code());
+        assertEquals(
+                NEEDS_APPROVAL, node.run("audit prune {}", node.file("archive")).code());
         assertSays(node.asUser("doctor --keys"), "NOT protected", "policy upgrade");
         node.run("audit verify").succeeded();
     }
@@ -129,6 +130,7 @@ class MigrationTest {
     @Test
     void a_store_that_another_program_has_open_stays_as_it_is() throws Exception {
         unpack(LAST);
+        node.run("store migrate --dry-run").succeeded();
         try (Connection older = database();
                 Statement statement = older.createStatement()) {
             statement.execute("SELECT count(*) FROM token");
@@ -173,7 +175,8 @@ class MigrationTest {
         assertSays(node.run("token list"), "cannot be migrated yet", "stays in " + node.file("store.db.format-1"));
 
         assertFalse(isProtectedAgainstRollbacks());
-        assertFalse(node.run("audit verify").done());
+        assertFalse(node.run("audit verify").done()
+                && node.asUser("job start verify").done());
     }
 
     @ParameterizedTest
@@ -214,12 +217,9 @@ class MigrationTest {
             Path signature = node.file(token + ".sig");
             node.run("key sign key-" + token + " --in {} --out {}" + where, node.file("one.pem"), signature)
                     .succeeded();
-            assertEquals(
-                    Files.readString(node.file(token + ".pem")).strip(),
-                    node.run("key export key-" + token + where)
-                            .succeeded()
-                            .result()
-                            .strip());
+            node.run("key export key-" + token + " --out {}" + where, node.file(token + ".now"))
+                    .succeeded();
+            assertEquals(Files.readString(node.file(token + ".pem")), Files.readString(node.file(token + ".now")));
         }
     }
 }

@@ -44,7 +44,8 @@ abstract class SignedFilesFixture {
             {"ferrohsm-policy": 3, "version": 1, "default": "allow",
              "administration": {"approvals": [{"group": "board", "count": 1}]},
              "rules": [
-              {"name": "each", "keys": {"labels": ["each*"]}, "operations": ["sign"], "approvals": [{"group": "board", "count": 1}]},
+              {"name": "each", "keys": {"labels": ["each*"]}, "operations": ["sign"], "formats": ["bare", "openpgp"],
+               "approvals": [{"group": "board", "count": 1}]},
               {"name": "opened", "keys": {"labels": ["opened"]}, "operations": ["sign"], "approvals": [{"group": "board", "count": 1}],
                "activation": {"uses": 5}},
               {"name": "counted", "keys": {"labels": ["counted"]}, "operations": ["sign"], "total": 5}]}

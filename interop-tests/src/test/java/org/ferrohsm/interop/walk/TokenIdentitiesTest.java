@@ -102,8 +102,7 @@ class TokenIdentitiesTest {
     @Test
     void an_issuer_keeps_its_name_and_url_after_its_removal_and_the_erasure_of_its_token() {
         approved(() -> node.asOfficer("issuer remove login --token acme"));
-        node.asOfficer("token init --token acme --label acme --yes --pin env:PIN")
-                .succeeded();
+        approved(() -> node.asOfficer("token init --token acme --label acme --yes --pin env:PIN"));
 
         String create = "issuer create {} --token test --url {} --audience shop";
         assertRefused(node.asOfficer(create, "login", "https://other.example"), "the issuer login belongs to");

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ApprovalsTest extends SiteTest {
     private static final String POLICY = """
             {"ferrohsm-policy": 3, "version": 1, "default": "allow",
-             "administration": {"except": ["rotate"], "approvals": [{"group": "board", "count": 1}]},
+             "administration": {"except": ["rotate", "attributes"], "approvals": [{"group": "board", "count": 1}]},
              "rules": [
               {"name": "two", "keys": {"tags": ["two"]}, "operations": ["sign"], "passkeys": "allow",
                "approvals": [{"group": "board", "count": 2}],

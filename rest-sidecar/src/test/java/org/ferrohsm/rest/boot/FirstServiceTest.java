@@ -63,7 +63,9 @@ class FirstServiceTest {
                             .map(Event::text)
                             .toList();
             assertTrue(
-                    told.stream().anyMatch(text -> text.matches(".*sign with release, approved by \\S+ and \\S+.*")),
+                    told.stream()
+                            .anyMatch(text -> text.startsWith("ci asked to sign with release")
+                                    && text.contains("approved by ann and bob; cancelled")),
                     told.toString());
             assertEquals(1, hsm.service().key(token, "release").versions().size());
             assertEquals(

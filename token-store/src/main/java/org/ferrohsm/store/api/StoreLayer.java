@@ -111,8 +111,8 @@ public abstract class StoreLayer implements TokenStore {
     }
 
     @Override
-    public void markLost(boolean isLost) {
-        raw.markLost(isLost);
+    public void clearLostMark() {
+        raw.clearLostMark();
     }
 
     @Override

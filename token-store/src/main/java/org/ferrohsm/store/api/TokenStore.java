@@ -142,13 +142,13 @@ public interface TokenStore extends AutoCloseable {
         return Map.of();
     }
 
-    /** Whether a node has marked a shared store as having lost commits. */
+    /** Whether a shared store was marked as having lost commits while it had format 1. */
     default boolean isMarkedLost() {
         return false;
     }
 
-    /** Sets or removes that mark. Not to be called inside a transaction. */
-    default void markLost(boolean isLost) {}
+    /** Removes that mark. Not to be called inside a transaction. */
+    default void clearLostMark() {}
 
     /** How often this process has accepted an earlier state of the store, after which an object's version can be used again. */
     default int rewinds() {

@@ -51,8 +51,7 @@ public enum EntryKind {
     POLICY_MODULE(TOKEN, "governance/module/*", IN_BOOK, GOVERNANCE_KEY, WRAPPED, SAVED, BINARY),
     REQUEST(TOKEN, "governance/request/*", IN_BOOK, GOVERNANCE_KEY, WRAPPED, SAVED, CBOR),
     COUNT_PAGE(TOKEN, "governance/counts/*", IN_BOOK, NONE, WRAPPED, SAVED, BINARY),
-    // The book of version 1 has these rows. Stored trees of entries have them too, so they must stay
-    // DECIDES.
+    // The book of version 1 has these rows. Stored trees of entries have them too, so their trust is fixed.
     OLD_COUNT(TOKEN, "governance/count/*", DECIDES, GOVERNANCE_KEY, WRAPPED, SAVED, BINARY),
     SERVICE_ROW(TOKEN, "governance/service/*", IN_BOOK, GOVERNANCE_KEY, WRAPPED, SAVED, BINARY),
     LASTING_ROW(TOKEN, "governance/lasting/*", IN_BOOK, GOVERNANCE_KEY, WRAPPED, SAVED, BINARY),

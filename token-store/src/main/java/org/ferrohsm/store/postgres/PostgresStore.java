@@ -203,9 +203,9 @@ public final class PostgresStore implements TokenStore {
     }
 
     @Override
-    public void markLost(boolean isLost) {
+    public void clearLostMark() {
         requireOpen();
-        readers.use(session -> primary.markLost(session, isLost));
+        readers.use(primary::clearLostMark);
     }
 
     @Override

@@ -279,7 +279,7 @@ final class Primary {
         return isMarkedLost;
     }
 
-    long markLost(Session session, boolean isLost) {
-        return commit(session, "UPDATE state SET lost = ? WHERE one RETURNING commits", isLost);
+    long clearLostMark(Session session) {
+        return commit(session, "UPDATE state SET lost = false WHERE one RETURNING commits");
     }
 }

@@ -99,7 +99,6 @@ public final class SqliteStore implements TokenStore {
                 writer = database.openWriter();
                 bell = tower.find(writer).orElseThrow(() -> lostAgain(database));
             }
-
             return new SqliteStore(database, bell, writer);
         } catch (RuntimeException e) {
             writer.close();

@@ -157,7 +157,7 @@ class PostgresFailuresTest extends OnPostgres {
         assertFalse(node.isMarkedLost());
         server.sql("UPDATE " + PostgresServer.schema(url) + ".state SET lost = true");
         assertTrue(node.isMarkedLost());
-        open(url).markLost(false);
+        open(url).clearLostMark();
         assertFalse(node.isMarkedLost());
     }
 

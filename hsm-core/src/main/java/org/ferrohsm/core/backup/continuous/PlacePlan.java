@@ -246,9 +246,8 @@ record PlacePlan(
         Chain.End end = chain.end();
         long age = since(start.millis());
         if (stored.obstacle.isPresent()) {
-            // A process without backup.to may write no change notes, so only a full backup captures its changes. Allow
-            // one
-            // per minute unless it is urgent or awaited, or a busy node would cause full backups without end.
+            // A process without backup.to may write no change notes, so only a full backup captures its changes.
+            // Allow one per minute unless it is urgent or awaited, or a busy node would cause full backups without end.
             return stored.obstacle.filter(why ->
                     why != ChainReason.NO_NOTES || age >= MINUTE || isUrgentAfter(end.change()) || isWanted(end));
         }

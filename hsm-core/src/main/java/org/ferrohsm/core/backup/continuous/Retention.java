@@ -30,8 +30,7 @@ import org.ferrohsm.store.api.StoreReader;
 final class Retention {
     /**
      * Limits the number of unexpired old chains to this number plus {@code backup.days}. Beyond that, the chains that
-     * were current for the shortest time are deleted first. The limit is needed because a node of an older release can
-     * cause a new chain every minute.
+     * were current for the shortest time are deleted first. Without the limit, frequent new chains could fill the place.
      */
     private static final int SPARE_CHAINS = 48;
 

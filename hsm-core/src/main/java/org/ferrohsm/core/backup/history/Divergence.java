@@ -45,7 +45,6 @@ public record Divergence(List<Explained> explained, List<Trace> unknown) {
                         .filter(branch -> !branch.isComplete() && branch.relation() == Baseline.Relation.SAME)
                         .map(Divergence::sentence)
                         .findFirst());
-
         if (unread.isPresent()) {
             return Hold.ofAll(unread.get());
         }

@@ -122,22 +122,14 @@ final class HistoryRows {
         return unlessDamaged(() -> SharedTraces.load(entries, tx), SharedTraces.NONE);
     }
 
-    /**
-     * Saves traces in the store for its other processes. If this process has seen the store lose records, it also marks
-     * the store as having lost commits. A node of release 1.1.0 does not read traces, but it refuses a store with that
-     * mark, which it would set itself in the same situation.
-     */
-    void share(Collection<Trace> traces, boolean hasSeenLoss) {
+    /** Saves traces in the store for its other processes. */
+    void share(Collection<Trace> traces) {
         store.write(tx -> traces(tx).with(traces).save(entries, tx));
-        if (hasSeenLoss) {
-            store.raw().markLost(true);
-        }
     }
 
     /**
-     * Runs a transaction that settles traces, and updates the store's mark for lost commits. If these are the last
-     * shared traces, the mark is cleared before the transaction, because a mark without traces stops all keys. It is
-     * set again if the transaction fails.
+     * Runs a transaction that settles traces, and clears the mark for lost commits that a store of format 1 can have. If these are the last
+     * shared traces, the mark is cleared before the transaction, because a mark without traces stops all keys.
      *
      * @param settled the log states of the traces; {@link LogPoint#START} stands for a mark without traces
      */
@@ -147,18 +139,11 @@ final class HistoryRows {
         boolean unmarks = settled.containsAll(shared.isEmpty() ? List.of(LogPoint.START) : shared)
                 && store.raw().isMarkedLost();
         if (unmarks && !shared.isEmpty()) {
-            store.raw().markLost(false);
+            store.raw().clearLostMark();
         }
-        try {
-            transaction.run();
-        } catch (RuntimeException e) {
-            if (unmarks) {
-                store.raw().markLost(true);
-            }
-            throw e;
-        }
-        if (unmarks) {
-            store.raw().markLost(!store.read(this::traces).traces().isEmpty());
+        transaction.run();
+        if (unmarks && shared.isEmpty()) {
+            store.raw().clearLostMark();
         }
     }
 

@@ -67,7 +67,7 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
     private static final String WORK = "comparing the store with its history";
 
     /**
-     * The trace that stands for the mark for lost commits, which a node of release 1.1.0 leaves in PostgreSQL. That
+     * The trace that stands for the mark for lost commits, which a PostgreSQL store can have from format 1. That
      * mark names no audit record.
      */
     private static final Trace MARK =
@@ -424,7 +424,7 @@ public final class HistoryWatch implements LogHistory.Observer, SenderParts.Hist
                         unshared.contains(trace.point()) && !harmless.contains(trace.point()) && shared.needs(trace))
                 .toList();
         if (!missing.isEmpty()) {
-            rows.share(missing, !losses.isEmpty());
+            rows.share(missing);
         }
     }
 

@@ -12,8 +12,7 @@ import org.ferrohsm.core.text.Printable;
 
 /**
  * The text that the reviewers of a restore read: a headline, and a line for each fact (docs/spec/approval.md, "The
- * review of a restore"). It is stored as the request's description, so the votes cover it and earlier releases can show
- * it.
+ * review of a restore"). It is stored as the request's description, so the votes cover it.
  */
 public record RestoreReview(String action, List<Fact> facts) {
     /** The title of the fact that names who ran the restore. */

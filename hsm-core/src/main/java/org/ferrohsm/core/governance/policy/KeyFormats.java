@@ -27,7 +27,6 @@ public record KeyFormats(Set<SignedFormat> allowed, List<PolicyRule> rules) {
      * depends on it.
      */
     public static KeyFormats of(PolicyDocument policy, KeyFacts key, BooleanSupplier hasOpenPgpCertificate) {
-
         List<PolicyRule> rules = policy.rules().stream()
                 .filter(rule -> !rule.formats().isEmpty() && rule.covers(GovernedOperation.SIGN, key))
                 .toList();

@@ -80,7 +80,6 @@ public final class PolicyReader {
         Set<String> names = new HashSet<>();
         for (JsonFields fields : document.objects("rules")) {
             PolicyRule rule = rule(fields, format);
-
             if (!names.add(rule.name())) {
                 throw fields.wrong("there is another rule \"" + rule.name() + "\"");
             }

@@ -86,7 +86,6 @@ public record ResumeService(ResumeParts parts) {
     private Optional<Comparison> compare() {
         RunningCall.slow();
         Divergence found = parts.watch().look(true);
-
         List<Divergence.Explained> open = found.open();
         if (open.isEmpty() && found.unknown().isEmpty()) {
             parts.watch().unread().stream().findFirst().ifPresent(why -> {

@@ -44,7 +44,7 @@ final class LayeredWriter extends LayeredReader implements StoreWriter {
         }
     }
 
-    /** The log's keys are re-encrypted at once. That also stops running programs of earlier releases, which can no longer record anything. */
+    /** The log's keys are re-encrypted at once. */
     private void switchTo(RootKeys next) {
         if (next.stage() == keys().stage()) {
             use(next);

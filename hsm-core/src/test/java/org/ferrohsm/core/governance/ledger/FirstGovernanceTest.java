@@ -34,7 +34,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A token that the first release governed keeps its counts and loses its open requests, also where a process was killed as it took it over. */
+/**
+ * A token that the first release governed keeps its counts and loses its open requests, also where a process was killed as it
+ * took it over.
+ */
 @Tag("slow")
 @Tag("one-jdk")
 class FirstGovernanceTest {

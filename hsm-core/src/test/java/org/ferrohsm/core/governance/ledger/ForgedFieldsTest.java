@@ -92,7 +92,7 @@ class ForgedFieldsTest {
         governed.close();
     }
 
-    /** The names of all rows that the book has. */
+    /** The names of the book's rows, except "entries", which is empty: the book itself has that digest. */
     private List<String> rows() {
         List<String> names = new ArrayList<>();
         RecordFields.parse(insider.open(BOOK))
@@ -100,7 +100,8 @@ class ForgedFieldsTest {
                 .entries()
                 .keySet()
                 .forEach(name -> names.add(((CborValue.Text) name).value()));
-        assertEquals(4, names.size(), names::toString);
+        assertTrue(names.remove("entries"), names::toString);
+        assertEquals(3, names.size(), names::toString);
         return names;
     }
 

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Cku;
@@ -80,11 +82,19 @@ class PutBackTest {
         });
     }
 
-    /** A key of before its tag: what the store had then, once the tag is there. */
-    private void tag() {
+    private void forbidSigning() {
         long key = governed.fixture.only(session, Cko.CKO_PRIVATE_KEY, "release");
+        governed.fixture
+                .hsm
+                .objects()
+                .change(
+                        session,
+                        key,
+                        Template.builder().put(Cka.CKA_SIGN, false).build());
+    }
 
-        governed.fixture.hsm.lifecycle().retag(session, key, "release");
+    private void assertSignsNoMore() {
+        assertFault(Fault.KEY_FUNCTION_NOT_PERMITTED, () -> signAnew("release"));
     }
 
     /** Signs in a program that has not seen the key yet. */
@@ -99,17 +109,17 @@ class PutBackTest {
     }
 
     @Test
-    void a_key_of_before_its_tag_does_not_sign() {
+    void a_key_of_before_its_restriction_does_not_sign() {
         governed.key(session, "release", "");
         signAnew("release");
         List<ObjectRow> before = rows();
-        tag();
+        forbidSigning();
         List<ObjectRow> after = rows();
-        signAnew("release");
+        assertSignsNoMore();
         putBack(before);
         assertFault(Fault.DEVICE_ERROR, () -> signAnew("release"), "has been put back");
         putBack(after);
-        signAnew("release");
+        assertSignsNoMore();
     }
 
     @Test
@@ -118,7 +128,7 @@ class PutBackTest {
         signAnew("release");
         List<ObjectRow> before = rows();
         Map<String, byte[]> state = state();
-        tag();
+        forbidSigning();
         putBack(before);
         putBack(state);
         assertFault(Fault.DEVICE_ERROR, () -> signAnew("release"), "the audit log");
@@ -128,7 +138,7 @@ class PutBackTest {
     void nor_where_nothing_tells_of_single_objects_as_in_a_store_of_an_earlier_release() {
         governed.key(session, "release", "");
         List<ObjectRow> before = rows();
-        tag();
+        forbidSigning();
         List<ObjectRow> after = rows();
         Map<String, byte[]> state = state();
         state.keySet().removeIf(name -> name.startsWith("rows"));
@@ -136,7 +146,7 @@ class PutBackTest {
         putBack(before);
         assertFault(Fault.DEVICE_ERROR, () -> signAnew("release"), "do not match its recorded state");
         putBack(after);
-        signAnew("release");
+        assertSignsNoMore();
         assertEquals(true, state().containsKey("rows"));
     }
 
@@ -159,7 +169,7 @@ class PutBackTest {
 
     @Test
     void a_destroyed_key_does_not_come_back() {
-        long key = governed.key(session, "gone", "slow");
+        long key = governed.key(session, "gone", "");
         governed.sign(session, key, "text");
         List<ObjectRow> before = rows();
         governed.fixture.hsm.objects().destroy(session, key);

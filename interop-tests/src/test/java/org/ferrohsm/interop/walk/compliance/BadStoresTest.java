@@ -80,7 +80,8 @@ class BadStoresTest extends WithSpoiltStore {
     @Test
     @BadFor(Check.IDLE_PEOPLE)
     void a_person_never_came() throws IOException {
-        site.run("user add bob --new-pin env:PIN" + OLGA);
+        site.run("user request bob --out {}", site.node.file("bob.request"));
+        site.approved("user add bob --request " + site.node.file("bob.request") + OLGA);
         site.today();
         assertBad("not met: The user PIN of \"bob\"");
     }
@@ -140,7 +141,7 @@ class BadStoresTest extends WithSpoiltStore {
         site.today();
         assertBad("not met: A review in \"acme\"");
 
-        site.run("audit prune {}", site.node.file("archive"));
+        site.approved("audit prune " + site.node.file("archive"));
         String report = site.collect("").text("report.html");
         assertTrue(report.matches(
                 "(?s).*emergencies.csv</a> has no rows. <b>It can be incomplete.</b> The records before .*"));

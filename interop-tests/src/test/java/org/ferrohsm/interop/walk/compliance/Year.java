@@ -164,7 +164,7 @@ final class Year implements AutoCloseable {
             case 9 -> applyPolicy(2);
             case 8 -> addKmsSeal();
             case 7 -> run("key suspend firmware --reason {}" + AS_ALICE, "=lost laptop");
-            case 6 -> run("audit prune {}", file("MARKED.archive"));
+            case 6 -> approved("audit prune " + file("MARKED.archive"));
             case 5 -> approved("seal rotate-root --yes");
             case 4 -> run("key list --token acme --pin env:PIN");
             default -> run("backup create {}", file(ago + ".backup"));

@@ -2,15 +2,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.interop.walk.held;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.ferrohsm.interop.walk.held.KeyServer.named;
 import static org.ferrohsm.interop.walk.held.KeyServer.refused;
 import static org.ferrohsm.interop.walk.held.KeyServer.value;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -113,11 +117,17 @@ class HeldKeyPolicyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {QUORUM, "'effect': 'deny'"})
-    void a_policy_that_guards_destroying_but_not_initialising_gets_a_warning(String terms) {
+    void a_policy_that_guards_destroying_but_not_initialising_gets_a_warning(String terms) throws IOException {
         rule("'destroy'", terms);
-
-        String text = server.node
+        assertFalse(server.node
                 .run("policy check {}", folder.resolve("policy.json"))
+                .succeeded()
+                .text()
+                .contains("erase"));
+        String excepting = Files.readString(folder.resolve("policy.json"))
+                .replace("\"administration\": {", "\"administration\": {\"except\": [\"initialise\"], ");
+        String text = server.node
+                .run("policy check {}", server.node.write("excepting.json", excepting.getBytes(UTF_8)))
                 .succeeded()
                 .text();
 

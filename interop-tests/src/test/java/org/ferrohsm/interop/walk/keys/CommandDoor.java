@@ -38,7 +38,8 @@ record CommandDoor(Node node, Kind kind) implements Door {
         byte[] result = new byte
                 [kind == Kind.EC
                         ? file.remaining()
-                        : file.position(FIRST_LINE.length).getShort()];
+                        : file.position(new String(file.array(), UTF_8).indexOf('\n') + 1)
+                                .getShort()];
         file.get(result);
         return Optional.of(result);
     }

@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.boot.MigratedPolicy;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -27,17 +28,22 @@ abstract class NameCases {
     static final int NEEDS_APPROVAL = 17;
     static final String GENERATE = "key generate --type ec:P-256 --label {}";
 
-    /** It lacks "attributes", and only the tag ties the key to its rule. */
+    /** It leaves changes of attributes free, and only the tag ties the key to its rule. */
     static final String BY_TAG = """
             {"ferrohsm-policy": 3, "version": 1, "default": "allow",
-             "administration": {"approvals": [{"group": "admins", "count": 2}]},
+             "administration": {"except": ["attributes", "certificate", "initialise", "rotate"],
+                                "approvals": [{"group": "admins", "count": 2}]},
              "rules": [{"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign"],
                         "approvals": [{"group": "release", "count": 2}]}]}
             """;
 
-    static final String BY_LABEL_TOO = BY_TAG.replace("2}]}]}", """
+    static final String BY_LABEL_TOO = BY_TAG.replace("\"attributes\", ", "").replace("2}]}]}", """
                     2}]}, {"name": "label", "keys": {"labels": ["release", "future"]}, "operations": ["destroy"],
                            "approvals": [{"group": "admins", "count": 2}]}]}""");
+
+    /** It knows the tag, and protects no key. */
+    static final String UNPROTECTED =
+            BY_TAG.replace("\"approvals\": [{\"group\": \"release\", \"count\": 2}]", "\"total\": 99");
 
     @TempDir
     Path folder;
@@ -48,6 +54,11 @@ abstract class NameCases {
     void found(String policy, Consumer<Company> before) {
         node = Company.machine(folder.resolve("hsm"), "sqlite:" + folder.resolve("hsm/store.db"));
         company = new Company(node, "", policy, before);
+    }
+
+    /** Gives the token a policy without a look at its keys, as a migration does. */
+    void migrateTo(String policy) {
+        MigratedPolicy.put(node.runtime(), 0, policy);
     }
 
     void found(String policy) {

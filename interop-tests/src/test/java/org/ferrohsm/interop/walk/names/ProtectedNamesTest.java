@@ -236,7 +236,7 @@ class ProtectedNamesTest extends NameCases {
                 BY_TAG,
                 company ->
                         node.asOfficer("token init --label acme --pin env:PIN").succeeded());
-        assertSays(0, "the token in slot 1 has the same label", doctor());
+        assertSays(15, "the token in slot 1 has the same label", doctor());
         node.asOfficer("token init --token slot:1 --label test --pin env:PIN").succeeded();
         for (String label : List.of("acme", "acme ")) {
             assertSays(8, "for the one in slot 0", node.asOfficer("token init --label {} --pin env:PIN", label));
@@ -250,20 +250,21 @@ class ProtectedNamesTest extends NameCases {
 
     @Test
     void what_was_planted_earlier_is_no_answer_and_the_doctor_says_how_to_remove_it() {
-        found(BY_LABEL_TOO, early -> {
+        found(UNPROTECTED, early -> {
             company = early;
             generate("release@1", 7);
             generate("release@5", 8);
             generate("namesake", 1);
             certify(early.user, "release", 9, Authority.newPair().getPublic());
         });
+        migrateTo(BY_LABEL_TOO);
         for (String lookup :
                 List.of("key export release@1", "key export release@1 --pin env:PIN", "cert export release")) {
             assertSays(8, "does not belong to the key \"release\"", node.run(lookup));
         }
         for (String finding : List.of(
                 "key repair release@1", "key repair release@5", "key repair release`", "\"namesake\" has the CKA_ID")) {
-            assertSays(0, finding, doctor());
+            assertSays(15, finding, doctor());
         }
         String first = company.export("key", "release").orElseThrow();
         company.asUser("key repair release@5").succeeded();
@@ -275,13 +276,14 @@ class ProtectedNamesTest extends NameCases {
 
     @Test
     void the_doctor_names_a_copy_and_a_current_version_that_lack_the_tags() {
-        found(BY_TAG);
+        found(UNPROTECTED);
         company.asUser(GENERATE, "late").succeeded();
         company.user.copy(key("late").handle(), named("spare", 3));
         approved("key tag late --tags release");
-        assertSays(0, "\"spare\" is a copy of \"late\" without its tags", doctor());
+        migrateTo(BY_TAG);
+        assertSays(15, "\"spare\" is a copy of \"late\" without its tags", doctor());
         approved(GENERATE, "release");
-        assertSays(0, "lacks tags that an earlier one had (release)", doctor());
+        assertSays(15, "lacks tags that an earlier one had (release)", doctor());
     }
 
     private long unwrap() {

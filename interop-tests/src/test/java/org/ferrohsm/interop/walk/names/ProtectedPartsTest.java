@@ -60,7 +60,9 @@ class ProtectedPartsTest extends NameCases {
 
     @Test
     void a_program_gives_a_new_protected_key_its_first_id() {
-        found(BY_LABEL_TOO.replace("[\"destroy\"]", "[\"sign\"]").replace("attributes", "pin"));
+        found(BY_LABEL_TOO
+                .replace("[\"destroy\"]", "[\"sign\"]")
+                .replace("\"certificate\"", "\"attributes\", \"certificate\""));
         Template unnamed = stored("future").build();
         Company.generatePair(company.user, unnamed, unnamed);
         labelled("future").forEach(half -> setId(half, 9));
@@ -115,13 +117,14 @@ class ProtectedPartsTest extends NameCases {
 
     @Test
     void the_doctor_names_an_id_that_too_many_older_keys_share() {
-        found(BY_TAG);
+        found(UNPROTECTED);
         IntStream.range(0, 16).forEach(each -> generate("early" + each, 2));
         generate("late", 2);
         approved("key tag late --tags release");
-        assertSays(0, "too many older keys have the CKA_ID of \"late\"", doctor());
+        migrateTo(BY_TAG);
+        assertSays(15, "too many older keys have the CKA_ID of \"late\"", doctor());
         setId(key("early0"), 3);
-        assertSays(0, "\"early1\" has the CKA_ID of another key", doctor());
+        assertSays(15, "\"early1\" has the CKA_ID of another key", doctor());
         assertRefused("CKA_ID 02 belongs to another key", () -> generate("other", 2));
     }
 

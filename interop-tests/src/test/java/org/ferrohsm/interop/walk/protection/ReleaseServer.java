@@ -145,11 +145,13 @@ final class ReleaseServer implements AutoCloseable {
                 .replace("\"ferrohsm-policy\": 3", "\"ferrohsm-policy\": 1")
                 .replace(", " + SAME_SIGNATURE, "")
                 .replaceAll("\"formats\": \\[[^]]*],", "");
-        Files.writeString(file("policy.json"), policy);
-        String whole = Files.readString(file("ferrohsm.json"));
-        Files.writeString(file("ferrohsm.json"), whole.replaceFirst("\"policy\" ?: \"policy.json\",", ""));
+        Files.writeString(file("policy.json"), """
+                {"ferrohsm-policy": 3, "version": 1, "default": "allow",
+                 "administration": {"approvals": [{"group": "admins", "count": 2}]},
+                 "rules": [{"name": "counted", "keys": {"tags": ["release"]}, "operations": ["sign"], "total": 9}]}
+                """);
         apply();
-        Files.writeString(file("ferrohsm.json"), whole);
+        Files.writeString(file("policy.json"), policy);
         MigratedPolicy.put(node.runtime(), 0, policy);
     }
 

@@ -212,22 +212,12 @@ class VerdictTest extends ReleaseServerFixture {
     }
 
     @Test
-    void the_first_change_shows_the_profile_to_its_approvers() throws IOException {
+    void a_first_change_that_protects_keys_is_refused_with_the_profile_compat() throws IOException {
         try (ReleaseServer fresh = ReleaseServer.unapplied(folder.resolve("fresh"), "compat")) {
-            // A policy with a quorum for keys would be refused.
-            Files.writeString(fresh.file("policy.json"), """
-                    {"ferrohsm-policy": 3, "version": 1, "default": "allow", "administration": {"approvals": [{"group": "admins", "count": 2}]},
-                     "rules": [{"name": "release", "keys": {"tags": ["release", "release-openpgp"]}, "operations": ["export"], "effect": "deny"}]}
-                    """);
-            String id = fresh.node
-                    .run("apply " + fresh.file("ferrohsm.json") + " --json" + SO)
-                    .json()
-                    .findValue("request")
-                    .asText();
+            Answer refused = fresh.node.run("apply " + fresh.file("ferrohsm.json") + SO);
 
-            String shown = fresh.run("approval show " + id).result().replaceAll("\\s+", " ");
-
-            assertTrue(shown.contains("the token has the profile compat"), shown);
+            assertTrue(refused.text().contains("compat"), refused.text());
+            assertEquals(0, fresh.run("approval list --json").json().size());
         }
     }
 }
