@@ -20,6 +20,7 @@ import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.cli.remote.Answer;
 import org.ferrohsm.cli.remote.Call;
 import org.ferrohsm.cli.remote.ServiceClient;
+import org.ferrohsm.core.admin.Release;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestWording;
 import org.ferrohsm.core.governance.approval.Vote;
@@ -66,16 +67,17 @@ final class RemoteRequests implements BallotBox, AutoCloseable {
     static RemoteRequests signIn(ServiceClient service, ApproverKey key, String hint) {
         byte[] challenge = bytes(service.send(Call.get("/api/v1/sign-in/challenge")), "challenge");
         Answer answer = service.send(Call.post(
-                "/api/v1/sign-in",
-                Map.of(
-                        "challenge",
-                        challenge,
-                        "publicKey",
-                        key.publicKey(),
-                        "signature",
-                        key.sign(SignInMessage.of(service.origin(), challenge)),
-                        "hint",
-                        hint)));
+                        "/api/v1/sign-in",
+                        Map.of(
+                                "challenge",
+                                challenge,
+                                "publicKey",
+                                key.publicKey(),
+                                "signature",
+                                key.sign(SignInMessage.of(service.origin(), challenge)),
+                                "hint",
+                                hint))
+                .header(Release.HEADER, Integer.toString(Release.CURRENT)));
         String secret = answer.require().json().path("secret").asText();
         if (!secret.matches("fhsp_[\\w.-]+")) {
             throw answer.unexpected("no sign-in");

@@ -7,10 +7,10 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
 import java.util.Arrays;
 import java.util.function.Consumer;
+import org.ferrohsm.core.admin.Release;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.wire.Call;
 import org.ferrohsm.wire.Protocol;
-import org.ferrohsm.wire.Release;
 import org.ferrohsm.wire.WireReader;
 import org.ferrohsm.wire.WireWriter;
 

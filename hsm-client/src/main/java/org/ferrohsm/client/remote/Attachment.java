@@ -5,10 +5,10 @@ package org.ferrohsm.client.remote;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import org.ferrohsm.core.admin.Release;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.wire.Call;
-import org.ferrohsm.wire.Release;
 import org.ferrohsm.wire.Remote;
 import org.ferrohsm.wire.Report;
 

@@ -135,13 +135,18 @@ class InvitedApproversTest {
         ApproverKey key =
                 opened.computeIfAbsent(file, text -> ApproverKey.open(new Engines(), text, TestTokens.pin(PASSPHRASE)));
         return new Web(url, "")
-                .post(
+                .send(
+                        "POST",
                         "sign-in",
-                        "{'challenge':'%s','publicKey':'%s','signature':'%s'}"
+                        "{\"challenge\":\"%s\",\"publicKey\":\"%s\",\"signature\":\"%s\"}"
                                 .formatted(
                                         challenge.asText(),
                                         Web.base64(key.publicKey()),
-                                        Web.base64(key.sign(SignInMessage.of(url, Web.bytes(challenge))))));
+                                        Web.base64(key.sign(SignInMessage.of(url, Web.bytes(challenge))))),
+                        "Content-Type",
+                        "application/json",
+                        "FerroHSM-Release",
+                        "2");
     }
 
     @Test

@@ -19,6 +19,7 @@ import org.ferrohsm.bridge.platform.LibC;
 import org.ferrohsm.bridge.platform.Mailbox;
 import org.ferrohsm.bridge.platform.Peer;
 import org.ferrohsm.bridge.platform.UnixStream;
+import org.ferrohsm.core.admin.Release;
 import org.ferrohsm.core.boot.DaemonSettings;
 import org.ferrohsm.core.boot.HsmHost;
 import org.ferrohsm.core.fault.HsmException;
@@ -26,7 +27,6 @@ import org.ferrohsm.core.quota.MemoryCharge;
 import org.ferrohsm.core.session.Caller;
 import org.ferrohsm.wire.Call;
 import org.ferrohsm.wire.Protocol;
-import org.ferrohsm.wire.Release;
 import org.jspecify.annotations.Nullable;
 
 /** One connection, served by a thread of its own until either side ends it. */

@@ -11,13 +11,13 @@ import org.ferrohsm.bridge.platform.ClientStream;
 import org.ferrohsm.bridge.platform.Descriptor;
 import org.ferrohsm.bridge.platform.Mailbox;
 import org.ferrohsm.bridge.platform.UnixStream;
+import org.ferrohsm.core.admin.Release;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.quota.MemoryCharge;
 import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.wire.Backoff;
 import org.ferrohsm.wire.Call;
 import org.ferrohsm.wire.Protocol;
-import org.ferrohsm.wire.Release;
 import org.ferrohsm.wire.WireWriter;
 import org.jspecify.annotations.Nullable;
 

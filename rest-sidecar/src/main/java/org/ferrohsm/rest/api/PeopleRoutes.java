@@ -12,6 +12,7 @@ import org.ferrohsm.core.admin.PeopleOperations.KeyKind;
 import org.ferrohsm.core.admin.PeopleOperations.NewPasskey;
 import org.ferrohsm.core.admin.PeopleOperations.Proof;
 import org.ferrohsm.core.admin.PeopleOperations.SignIn;
+import org.ferrohsm.core.admin.Release;
 import org.ferrohsm.rest.http.Exchange;
 import org.ferrohsm.rest.http.Fields;
 import org.ferrohsm.rest.http.Json;
@@ -62,6 +63,9 @@ public record PeopleRoutes(PeopleOperations people, String url) {
         boolean passkey = body.get("passkey").isPresent();
         if (passkey == body.get("publicKey").isPresent()) {
             throw Problem.invalid("send either \"passkey\" or \"publicKey\"");
+        }
+        if (!passkey) {
+            Release.requireOfApprover(call.header(Release.HEADER));
         }
         Proof proof = new Proof(
                 body.bytes("challenge"),

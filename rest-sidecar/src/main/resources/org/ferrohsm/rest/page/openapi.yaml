@@ -93,6 +93,11 @@ paths:
       summary: Sign in with a passkey or a key file
       description: The secret is sent like an API token, but uses no key. With the right `suspend`, it can list keys, read about them and call `/suspend`. docs/spec/people.md says what to sign.
       security: []
+      parameters:
+        - name: FerroHSM-Release
+          in: header
+          description: Required with a key file. It is the major release whose requests the caller can read, and must not be below the service's.
+          schema: {type: integer, minimum: 2}
       requestBody:
         required: true
         content:

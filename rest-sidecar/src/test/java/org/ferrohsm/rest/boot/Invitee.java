@@ -111,14 +111,21 @@ final class Invitee {
     }
 
     Web.Answer answer(byte[] challenge, String origin, String hint) {
+        return answerWith(challenge, origin, hint, "FerroHSM-Release", "2");
+    }
+
+    Web.Answer answerWith(byte[] challenge, String origin, String hint, String... headers) {
         return site.with("")
-                .post(
+                .json(
+                        "POST",
                         "sign-in",
-                        "{'challenge':'%s','publicKey':'%s','signature':'%s','hint':'%s'}",
-                        Web.base64(challenge),
-                        Web.base64(fileKey()),
-                        Web.base64(sign(message(origin, challenge))),
-                        hint);
+                        "{'challenge':'%s','publicKey':'%s','signature':'%s','hint':'%s'}"
+                                .formatted(
+                                        Web.base64(challenge),
+                                        Web.base64(fileKey()),
+                                        Web.base64(sign(message(origin, challenge))),
+                                        hint),
+                        headers);
     }
 
     Web.Answer answer(byte[] challenge) {

@@ -41,6 +41,16 @@ class SignInTest {
     }
 
     @Test
+    void a_command_of_release_1_is_told_both_releases_and_the_remedy() {
+        String url = site.service.url();
+        String refusal = "this command is FerroHSM 1.x, and the service is FerroHSM 2.x: upgrade the command";
+
+        ann.answerWith(ann.challenge(), url, "").refused(400, refusal);
+        ann.answerWith(ann.challenge(), url, "", "FerroHSM-Release", "1").refused(400, refusal);
+        ann.answerWith(ann.challenge(), url, "", "FerroHSM-Release", "3").expect(200);
+    }
+
+    @Test
     void a_key_file_and_a_passkey_both_sign_their_person_in() {
         for (Web web :
                 List.of(ann.signIn(), site.with(ann.touch(site.service.url(), 5).text("secret")))) {

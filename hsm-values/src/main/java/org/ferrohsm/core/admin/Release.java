@@ -1,16 +1,20 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.wire;
+package org.ferrohsm.core.admin;
 
+import java.util.Optional;
 import org.ferrohsm.core.fault.Fault;
 
 /**
- * The check of releases between a daemon and its Java clients (docs/spec/wire.md, "Releases"). Each side names its major release in the
- * first byte of a connection, and refuses an older one. No code behind this check has to know another release.
+ * The check of releases on connecting (docs/spec/wire.md, "Releases"). A daemon and its Java clients name their major release in the
+ * first byte of a connection, and refuse an older one. No code behind this check has to know another release.
  */
 public final class Release {
     /** The major number of this release. */
     public static final int CURRENT = 2;
+
+    /** The HTTP header in which an approver's command names its major release as it signs in. */
+    public static final String HEADER = "FerroHSM-Release";
 
     /** Tells a release from a version of p11-kit's protocol, which the same byte otherwise has. */
     private static final int FLAG = 0x80;
@@ -41,6 +45,18 @@ public final class Release {
     public static void requireOfProgram(int release) {
         if (release < CURRENT) {
             throw Fault.DEVICE_ERROR.because(both(release, CURRENT) + ": upgrade this program, and start it again");
+        }
+    }
+
+    /** Refuses an approver's command that is older than this service, and so could not read its requests. Release 1 sends no header. */
+    public static void requireOfApprover(Optional<String> header) {
+        int release = header.filter(text -> text.matches("[0-9]{1,3}"))
+                .map(Integer::parseInt)
+                .orElse(1);
+        if (release < CURRENT) {
+            throw Fault.ARGUMENTS_BAD.because("this command is FerroHSM " + release + ".x, and the service is FerroHSM "
+                    + CURRENT + ".x: upgrade the command. A program of your own must send the header " + HEADER + ": "
+                    + CURRENT);
         }
     }
 
