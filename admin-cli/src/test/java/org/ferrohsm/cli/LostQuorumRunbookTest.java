@@ -21,6 +21,7 @@ class LostQuorumRunbookTest extends SealCommands {
         reader.follow("backup.md", "once");
         govern(APPROVED_BACKUPS + ", \"except\": [\"initialise\"]");
         reader.means("OLD", "demo");
+        reader.means("ID", "the request for a new user PIN");
         reader.when("Create another token", () -> {
             reader.runs("token init --label next");
             reader.runs("key generate --token next --type aes:256 --label new --pin env:PIN");

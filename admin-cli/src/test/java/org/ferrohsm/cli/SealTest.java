@@ -148,7 +148,13 @@ class SealTest extends SealCommands {
         operator.hasToken("demo");
         govern(APPROVED_BACKUPS);
         run(17, "backup create @backup");
-        run(0, "token init --token demo --label erased --yes --so-pin env:SO_PIN --pin env:PIN");
+        String erase = "token init --token demo --label erased --yes --so-pin env:SO_PIN --pin env:PIN";
+        approve(run(17, erase), "");
+        String erased = run(17, erase);
+        assertSays("the token has been erased, and its new user PIN needs approval", erased);
+        assertSays("`ferrohsm token unlock --token slot:0`", erased);
+        approve(erased, "");
+        run(0, "token unlock --token slot:0 --so-pin env:SO_PIN --new-pin env:PIN");
 
         run(0, "backup create @backup");
         run(0, "seal rotate-root --yes");

@@ -179,9 +179,6 @@ class StoreSalvageTest extends LineTest {
     private void govern() throws IOException {
         enact("""
                 "rules": [{"name": "kept", "keys": {"labels": ["healthy"]}, "operations": ["destroy"], "effect": "deny"}]""");
-        run(ExitCode.OK, "policy upgrade --out %second");
-        approve(run(ExitCode.APPROVAL_NEEDED, "policy apply %second --so-pin env:SO_PIN"));
-        run(ExitCode.OK, "policy apply %second --so-pin env:SO_PIN");
     }
 
     private Outcome salvage(ExitCode exit) {

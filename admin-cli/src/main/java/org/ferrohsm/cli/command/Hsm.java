@@ -19,6 +19,7 @@ import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.governance.policy.PolicyReader;
 import org.ferrohsm.core.secret.SecretBytes;
@@ -135,7 +136,18 @@ public final class Hsm implements AutoCloseable {
         // Checked first, so that no token is left without a user PIN.
         PinRules.requireRolePin(userPin);
         admin.tokens().initialize(slot, soPin, label, profile);
-        setUserPin(token(slot), soPin, userPin);
+        try {
+            setUserPin(token(slot), soPin, userPin);
+        } catch (HsmException e) {
+            if (e.reason().filter(Reason.APPROVAL_REQUIRED::equals).isEmpty()) {
+                throw e;
+            }
+            // The usual advice to repeat the call would ask to erase the token once more.
+            throw new CliException(
+                    ExitCode.APPROVAL_NEEDED,
+                    "the token has been erased, and its new user PIN needs approval: once request " + e.request()
+                            + " is approved, run `ferrohsm token unlock --token slot:" + slot + "`");
+        }
         return token(slot);
     }
 

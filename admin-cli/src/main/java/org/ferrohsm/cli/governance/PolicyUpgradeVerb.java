@@ -175,7 +175,7 @@ public final class PolicyUpgradeVerb extends Verb {
         List<String> lines = new ArrayList<>();
         lines.add("Wrote " + target + ", with \"ferrohsm-policy\": "
                 + upgrade.after().format() + " and \"version\": "
-                + upgrade.after().version() + ". These need the approval of "
+                + upgrade.after().version() + ". Since the migration, these need the approval of "
                 + PolicyWording.people(upgrade.after().administration().quorum())
                 + " too, unless you list them in the \"except\" of \"administration\":");
         upgrade.newlyAdministered().forEach(act -> lines.add("  - " + act));

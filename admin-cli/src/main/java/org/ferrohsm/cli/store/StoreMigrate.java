@@ -97,7 +97,7 @@ public final class StoreMigrate extends Verb {
         if (formats.from() == formats.to()) {
             return isDryRun
                     ? "The store has format " + formats.to() + ", and nothing was changed."
-                    : "The store already has format " + formats.to() + ".";
+                    : "The store has format " + formats.to() + ".";
         }
         return formats.from() == 0
                 ? "Created an empty store in format " + formats.to() + "."

@@ -170,6 +170,11 @@ public final class HsmRuntime implements AutoCloseable {
         }
     }
 
+    /** Throws DEVICE_ERROR if a token could not be migrated when the store was opened. */
+    public void requireMigrated() {
+        StoreMigration.requireFinished(parts, store());
+    }
+
     public HsmConfig config() {
         return config;
     }

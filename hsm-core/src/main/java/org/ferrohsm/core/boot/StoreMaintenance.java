@@ -126,7 +126,11 @@ public final class StoreMaintenance {
                     && done.from() > 0
                     && !new HsmSeals(config).isSealed()) {
                 // Opening it migrates the tokens, and finishes a migration that was interrupted.
-                RuntimeOpener.openIfFilled(config).ifPresent(HsmRuntime::close);
+                RuntimeOpener.openIfFilled(config).ifPresent(runtime -> {
+                    try (runtime) {
+                        runtime.requireMigrated();
+                    }
+                });
             }
             return new Formats(done.from(), done.to());
         } catch (IllegalArgumentException | StoreException e) {

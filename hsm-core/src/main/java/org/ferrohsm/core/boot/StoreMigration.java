@@ -65,7 +65,7 @@ record StoreMigration(HsmConfig config, Clock clock, LongSupplier nanos) {
             TokenMigration migration = new TokenMigration(ledger, audit, new VoteCounter(engines), root, random);
             UncheckedStore rows = new UncheckedStore(store);
             List<TokenMigration.Report> reports = new ArrayList<>();
-            for (TokenRow row : rows.read(StoreReader::tokens)) {
+            for (TokenRow row : due(migration, rows)) {
                 try {
                     reports.add(rows.read(tx -> migration.preview(tx, row)));
                 } catch (HsmException e) {
@@ -92,7 +92,7 @@ record StoreMigration(HsmConfig config, Clock clock, LongSupplier nanos) {
     void finish(ServiceParts parts, UncheckedStore store) {
         FailureLog log = config.failures();
         boolean isComplete = true;
-        for (TokenRow row : store.raw().isReadOnly() ? List.<TokenRow>of() : due(parts.migration, store)) {
+        for (TokenRow row : unfinished(parts, store)) {
             try {
                 parts.transactions
                         .write(tx -> parts.migration.migrate(tx, row.id(), Machine.actor("migration")))
@@ -110,6 +110,20 @@ record StoreMigration(HsmConfig config, Clock clock, LongSupplier nanos) {
                             why -> "The store from before the migration stays in " + copy + ", because " + why + ".")
                     .orElse("The store has been migrated to FerroHSM 2."));
         }
+    }
+
+    /** Throws DEVICE_ERROR if the second step has left a token as it was. */
+    static void requireFinished(ServiceParts parts, UncheckedStore store) {
+        List<Integer> slots =
+                unfinished(parts, store).stream().map(TokenRow::slot).toList();
+        if (!slots.isEmpty()) {
+            throw Fault.DEVICE_ERROR.because("the tokens in the slots " + slots + " are not migrated to FerroHSM 2:"
+                    + " `ferrohsm store migrate` tries again, and names the cause");
+        }
+    }
+
+    private static List<TokenRow> unfinished(ServiceParts parts, UncheckedStore store) {
+        return store.raw().isReadOnly() ? List.of() : due(parts.migration, store);
     }
 
     /** A damaged row is left out, because every use of its token reports that. */

@@ -29,6 +29,7 @@ public record FindingList(HsmRuntime runtime, Application application) {
             TokenFindings::contents,
             SpaceFindings::of,
             SpaceFindings::writes,
+            examination -> examination.askFirst(examination.runtime()::requireMigrated),
             BackupFindings::of,
             AuditFindings::size,
             AuditFindings::anchors,

@@ -24,7 +24,6 @@ import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.core.governance.ledger.Ledger;
 import org.ferrohsm.core.governance.policy.ApprovalTerms;
 import org.ferrohsm.core.governance.policy.Decision;
-import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.StoreWriter;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  * opens a request, or records the refusal.
  */
 final class Execution {
-    private final Transactions store;
     private final RequestStore requestStore;
     private final StaleRequests stale;
     private final Ledger ledger;
@@ -94,7 +92,6 @@ final class Execution {
             ActivePolicy activePolicy,
             GovernedAction action,
             List<AuditEvent.Builder> events) {
-        this.store = governance.store();
         this.requestStore = governance.requestStore();
         this.stale = new StaleRequests(governance);
         this.ledger = governance.ledger();
@@ -142,7 +139,7 @@ final class Execution {
             }
         } else if (decision instanceof Decision.NeedsApproval needs) {
             Subject subject = subject(needs.terms(), data);
-            RequestRecord open = open(subject, needs.terms());
+            RequestRecord open = open(subject);
             Long activation = needs.terms().activationUses();
             long left = activation == null ? action.times() : open == null ? activation : open.usesLeft();
             if (left < action.times()) {
@@ -251,7 +248,7 @@ final class Execution {
      * Returns the open request for this subject, or null if there is no valid one. A request that is overdue or no
      * longer valid is closed.
      */
-    private @Nullable RequestRecord open(Subject subject, ApprovalTerms terms) {
+    private @Nullable RequestRecord open(Subject subject) {
         RequestRecord record = requestStore.open(tx, state, subject).orElse(null);
         if (record == null) {
             return null;

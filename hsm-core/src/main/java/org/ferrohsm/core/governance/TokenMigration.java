@@ -67,20 +67,20 @@ public final class TokenMigration {
     public Report preview(StoreReader tx, TokenRow row) {
         TokenDescription token = TokenDescription.open(row, root);
         GovernanceState state = ledger.readOrBegin(tx, token.id());
-        String name = "The token " + KeyWording.quoted(token.label().strip());
+        String name = "token " + KeyWording.quoted(token.label().strip());
         List<String> sentences = new ArrayList<>();
         closing(tx, state)
-                .forEach(open -> sentences.add(
-                        name + " closes the request " + open.request().id() + " ("
-                                + open.request().subject().operation() + "). Repeat its call to ask again."));
+                .forEach(open -> sentences.add("The migration closes the request "
+                        + open.request().id() + " (" + open.request().subject().operation() + ") of the " + name
+                        + ". Repeat its call to ask again."));
         ActivePolicy active = outdatedPolicy(tx, state).orElse(null);
         if (active == null || isErased(tx, state, token, active)) {
             return new Report(sentences, false);
         }
         Quorum quorum = active.policy().administration().quorum();
         boolean isLost = !active.people().withoutPasskeys().canMeet(quorum);
-        sentences.add(name + " has a policy of format 1. These acts now need " + quorum + " too: "
-                + String.join("; ", PolicyUpgrade.newlyAdministered(active.text())) + ".");
+        sentences.add("The " + name + " has a policy of format 1. From the migration on, these acts need " + quorum
+                + " too: " + String.join("; ", PolicyUpgrade.newlyAdministered(active.text())) + ".");
         sentences.add(
                 (isLost ? "That quorum is LOST, because it has only these approvers: " : "That quorum is met among ")
                         + voters(active, quorum)

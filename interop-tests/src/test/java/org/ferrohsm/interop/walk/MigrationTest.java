@@ -113,7 +113,9 @@ class MigrationTest {
     @Test
     void a_dry_run_says_what_will_change_and_the_first_command_does_that() throws Exception {
         unpack(LAST);
-        String[] report = {"closes the request", "now need 1 of officers too", "(\"initialise\")", "met among ann"};
+        String[] report = {
+            "closes the request", "these acts need 1 of officers too", "(\"initialise\")", "met among ann"
+        };
 
         assertSays(node.run("store migrate --dry-run").succeeded(), report);
         assertEquals(1, number("PRAGMA user_version"));
@@ -175,6 +177,9 @@ class MigrationTest {
         assertSays(node.run("token list"), "cannot be migrated yet", "stays in " + node.file("store.db.format-1"));
 
         assertFalse(isProtectedAgainstRollbacks());
+        Answer again = node.run("store migrate");
+        assertFalse(again.done());
+        assertSays(again, "the tokens in the slots [0] are not migrated");
         assertFalse(node.run("audit verify").done()
                 && node.asUser("job start verify").done());
     }
@@ -199,6 +204,17 @@ class MigrationTest {
 
         assertSays(node.run("token list").succeeded(), "closes the request");
         assertWholeAndTightened();
+    }
+
+    @Test
+    void the_doctor_names_a_token_that_is_not_migrated() throws Exception {
+        unpack(LAST);
+        try (Connection database = database();
+                Statement statement = database.createStatement()) {
+            statement.executeUpdate("DELETE FROM entry WHERE name LIKE 'governance/service/%'");
+        }
+
+        assertSays(node.run("doctor"), "the tokens in the slots [0] are not migrated");
     }
 
     @Test

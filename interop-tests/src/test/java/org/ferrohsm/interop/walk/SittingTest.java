@@ -38,7 +38,8 @@ class SittingTest extends SignedFilesFixture {
             {"ferrohsm-policy": 3, "version": %d, "default": "allow",
              "administration": {"approvals": [{"group": "board", "count": 1}]},
              "rules": [
-              {"name": "two", "keys": {"labels": ["each*"]}, "operations": ["sign"], "approvals": [{"group": "board", "count": 2}]},
+              {"name": "two", "keys": {"labels": ["each*"]}, "operations": ["sign"], "formats": ["bare", "openpgp"],
+               "approvals": [{"group": "board", "count": 2}]},
               {"name": "other", "keys": {"labels": ["opened"]}, "operations": ["sign"], "approvals": [{"group": "others", "count": 1}]}]}
             """;
 

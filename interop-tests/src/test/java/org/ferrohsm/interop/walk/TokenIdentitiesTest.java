@@ -102,7 +102,9 @@ class TokenIdentitiesTest {
     @Test
     void an_issuer_keeps_its_name_and_url_after_its_removal_and_the_erasure_of_its_token() {
         approved(() -> node.asOfficer("issuer remove login --token acme"));
-        approved(() -> node.asOfficer("token init --token acme --label acme --yes --pin env:PIN"));
+        Supplier<Answer> erase = () -> node.asOfficer("token init --token acme --label acme --yes --pin env:PIN");
+        approve(erase);
+        assertRefused(erase.get(), "the token has been erased");
 
         String create = "issuer create {} --token test --url {} --audience shop";
         assertRefused(node.asOfficer(create, "login", "https://other.example"), "the issuer login belongs to");
@@ -202,6 +204,13 @@ class TokenIdentitiesTest {
 
     /** Returns what the approver has read. */
     private String approved(Supplier<Answer> command) {
+        String read = approve(command);
+        command.get().succeeded();
+        return read;
+    }
+
+    /** Approves what the command asks for, and returns what the approver has read. */
+    private String approve(Supplier<Answer> command) {
         assertRefused(command.get(), "approv");
         ApproverKey ann = Node.unchecked(() -> ApproverKey.open(
                 new Engines(),
@@ -209,7 +218,6 @@ class TokenIdentitiesTest {
                 TestTokens.pin("correct horse battery staple")));
         String read = node.run("approval list --token acme").succeeded().result();
         node.approveAll(ann);
-        command.get().succeeded();
         return read;
     }
 

@@ -31,7 +31,7 @@ abstract class NameCases {
     /** It leaves changes of attributes free, and only the tag ties the key to its rule. */
     static final String BY_TAG = """
             {"ferrohsm-policy": 3, "version": 1, "default": "allow",
-             "administration": {"except": ["attributes", "certificate", "initialise", "rotate"],
+             "administration": {"except": ["attributes", "certificate", "initialise", "pin", "rotate"],
                                 "approvals": [{"group": "admins", "count": 2}]},
              "rules": [{"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign"],
                         "approvals": [{"group": "release", "count": 2}]}]}

@@ -148,7 +148,9 @@ final class ReleaseServer implements AutoCloseable {
         Files.writeString(file("policy.json"), """
                 {"ferrohsm-policy": 3, "version": 1, "default": "allow",
                  "administration": {"approvals": [{"group": "admins", "count": 2}]},
-                 "rules": [{"name": "counted", "keys": {"tags": ["release"]}, "operations": ["sign"], "total": 9}]}
+                 "rules": [{"name": "counted", "keys": {"tags": ["release"]}, "operations": ["sign"], "total": 9},
+                           {"name": "group", "keys": {"labels": ["unused"]}, "operations": ["sign"],
+                            "approvals": [{"group": "release", "count": 2}]}]}
                 """);
         apply();
         Files.writeString(file("policy.json"), policy);
