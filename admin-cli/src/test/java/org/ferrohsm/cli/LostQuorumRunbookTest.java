@@ -32,7 +32,7 @@ class LostQuorumRunbookTest extends SealCommands {
         RunbookReader elsewhere = reader.at(new Operator(Files.createDirectory(folder.resolve("second"))));
         elsewhere.follow("backup.md", "restore");
         assertEquals(List.of("new"), labels(elsewhere, "next"));
-        assertEquals(List.of(), labels(elsewhere, "erased"));
+        assertSays("\"erased\", 0 objects", elsewhere.runs("doctor").out());
         elsewhere.runs("seal add spare --type file");
     }
 

@@ -25,12 +25,14 @@ class ReleasedSetupTest extends EverydayFixture {
                     StandardCopyOption.REPLACE_EXISTING);
         }
         FAY.writePublicKey(folder);
+        // It leaves a policy of a current format as it is.
+        exits(0, "policy upgrade @/ferrohsm.json");
         setUp();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"1.0.0", "1.1.0"})
-    void its_files_apply_unchanged_and_the_tasks_work_under_them(String release) throws IOException {
+    void its_files_apply_and_the_tasks_work_under_them(String release) throws IOException {
         applyFilesOf(release);
         assertEquals("unchanged", applies(0, " --prune").get("status").asText());
 

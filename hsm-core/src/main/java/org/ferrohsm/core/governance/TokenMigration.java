@@ -4,6 +4,7 @@ package org.ferrohsm.core.governance;
 
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -97,7 +98,8 @@ public final class TokenMigration {
 
     private static String voters(ActivePolicy active, Quorum quorum) {
         return active.people().withoutPasskeys().all().stream()
-                .filter(approver -> approver.groups().stream().anyMatch(quorum.counts()::containsKey))
+                .filter(approver ->
+                        !Collections.disjoint(approver.groups(), quorum.counts().keySet()))
                 .map(Approver::person)
                 .distinct()
                 .collect(Collectors.joining(", "));

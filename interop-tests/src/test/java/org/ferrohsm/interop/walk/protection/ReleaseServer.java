@@ -147,10 +147,8 @@ final class ReleaseServer implements AutoCloseable {
                 .replaceAll("\"formats\": \\[[^]]*],", "");
         Files.writeString(file("policy.json"), """
                 {"ferrohsm-policy": 3, "version": 1, "default": "allow",
-                 "administration": {"approvals": [{"group": "admins", "count": 2}]},
-                 "rules": [{"name": "counted", "keys": {"tags": ["release"]}, "operations": ["sign"], "total": 9},
-                           {"name": "group", "keys": {"labels": ["unused"]}, "operations": ["sign"],
-                            "approvals": [{"group": "release", "count": 2}]}]}
+                 "administration": {"approvals": [{"group": "admins", "count": 1}, {"group": "release", "count": 1}]},
+                 "rules": [{"name": "counted", "keys": {"tags": ["release"]}, "operations": ["sign"], "total": 9}]}
                 """);
         apply();
         Files.writeString(file("policy.json"), policy);
