@@ -51,7 +51,7 @@ class CertApprovalTest extends LineTest {
         operator.makesKey("ec:P-256", "web");
         user("cert self-sign root --ca --subject Root --days 30 --out %old.pem");
         user("cert sign root --for web --name web.example --days 9 --out %first.pem");
-        enact("""
+        enact("\"certificate\"", """
                 "rules": [{"name": "ca", "keys": {"labels": ["root", "web"]}, "operations": ["sign", "destroy"],
                            "approvals": [{"group": "board", "count": 1}]}]""");
         Path out = folder.resolve("new.pem");

@@ -37,7 +37,9 @@ class KeyWrapApprovalTest extends LineTest {
     private String trustedKey(String label) throws Exception {
         Script.run(folder, "openssl genrsa 2048 | openssl pkey -pubout -outform der -out %s.der".formatted(label));
         user("key import %" + label + ".der");
-        run(ExitCode.OK, "key trust --label " + label + " --so-pin env:SO_PIN --yes");
+        String trust = "key trust --label " + label + " --so-pin env:SO_PIN --yes";
+        approve(run(ExitCode.APPROVAL_NEEDED, trust));
+        run(ExitCode.OK, trust);
         return new OpenSsl(folder)
                 .run("dgst", "-sha256", "-r", label + ".der")
                 .substring(0, 64)

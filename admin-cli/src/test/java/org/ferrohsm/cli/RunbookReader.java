@@ -155,6 +155,14 @@ final class RunbookReader {
         Matcher request = REQUEST.matcher(outcome.err());
         if (outcome.code() == ExitCode.APPROVAL_NEEDED.code() && words.containsKey("ID") && request.find()) {
             words.put("ID", request.group(1));
+        } else if (command.equals("doctor") && outcome.code() == ExitCode.PROBLEMS.code()) {
+            // A store in a test's own process protects no key. Any other error counts.
+            assertEquals(
+                    List.of(),
+                    outcome.out()
+                            .lines()
+                            .filter(text -> text.startsWith("ERROR") && !text.matches("ERROR +slot:\\d+ protection .*"))
+                            .toList());
         } else {
             assertEquals(0, outcome.code(), command + ": " + outcome.out() + outcome.err());
         }

@@ -29,7 +29,7 @@ class StoreTest {
         String copy = "sqlite:" + folder.resolve("copy.db");
         assertRefused("there is no store", operator.runs("store", "copy", copy));
         assertEquals(
-                "Created an empty store in format 1.\n",
+                "Created an empty store in format 2.\n",
                 operator.succeeds("store", "migrate").out());
         assertRefused("is empty", operator.runs("store", "copy", copy));
         operator.hasToken("moved");

@@ -72,7 +72,7 @@ record StoreMigration(HsmConfig config, Clock clock, LongSupplier nanos) {
                     reports.add(new TokenMigration.Report(List.of(unmigrated(row, e)), false));
                 }
             }
-            return reports;
+            return List.copyOf(reports);
         }
     }
 
