@@ -38,7 +38,9 @@ class KeyWrapApprovalTest extends LineTest {
         Script.run(folder, "openssl genrsa 2048 | openssl pkey -pubout -outform der -out %s.der".formatted(label));
         user("key import %" + label + ".der");
         String trust = "key trust --label " + label + " --so-pin env:SO_PIN --yes";
-        approve(run(ExitCode.APPROVAL_NEEDED, trust));
+        if (Files.exists(folder.resolve("policy"))) {
+            approve(run(ExitCode.APPROVAL_NEEDED, trust));
+        }
         run(ExitCode.OK, trust);
         return new OpenSsl(folder)
                 .run("dgst", "-sha256", "-r", label + ".der")
@@ -74,7 +76,7 @@ class KeyWrapApprovalTest extends LineTest {
         user(WRAP);
         user(ExitCode.APPROVAL_NEEDED, WRAP + "2");
         String log = run(ExitCode.OK, "audit show --kind main").out();
-        assertContains(log, "changed cloud: \"trust it\"");
+        assertContains(log, "changed the public key of cloud: \"trust it\", approved by olga");
         assertContains(log, "wrapped a key (orders) with the public key of cloud");
     }
 

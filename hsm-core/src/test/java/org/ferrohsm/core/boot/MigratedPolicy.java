@@ -5,6 +5,7 @@ package org.ferrohsm.core.boot;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
@@ -19,7 +20,7 @@ public final class MigratedPolicy {
     private MigratedPolicy() {}
 
     public static void put(HsmRuntime hsm, long slot, String text) {
-        UUID token = hsm.slots().identities().get(slot);
+        UUID token = Objects.requireNonNull(hsm.slots().identities().get(slot));
         Ledger ledger = new Ledger(
                 ((LayeredStore) hsm.store().raw()).innerKey(),
                 hsm.auditLog(),

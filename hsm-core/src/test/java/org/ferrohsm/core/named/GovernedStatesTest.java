@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.verify.AuditEvidence;
 import org.ferrohsm.core.admin.KeyOperations.JobKind;
@@ -124,12 +123,12 @@ class GovernedStatesTest {
     @Test
     void a_suspended_key_decrypts_once_with_both_quorums_and_no_earlier_approval() {
         long key = key("recovered", "release");
-        LongSupplier copying = () -> governed.fixture
+        long[] copies = new long[1];
+        governed.administered(() -> copies[0] = governed.fixture
                 .hsm
                 .objects()
-                .copy(user.session(), key, stored("recovered-copy").build());
-        governed.approve(GovernedToken.refused(copying::getAsLong), governed.olga);
-        long copy = copying.getAsLong();
+                .copy(user.session(), key, stored("recovered-copy").build()));
+        long copy = copies[0];
         long twin = user.aes(stored("ordinary"));
         byte[] data = user.encrypt(twin);
         Runnable decrypt = () -> {

@@ -56,7 +56,7 @@ class FirstServiceTest {
             String token = call.get(1);
             HsmException ended =
                     assertThrows(HsmException.class, () -> hsm.service().result(token, UUID.fromString(call.get(2))));
-            assertTrue(ended.getMessage().contains("the store has been migrated"), ended.getMessage());
+            assertTrue(String.valueOf(ended.getMessage()).contains("the store has been migrated"), ended.getMessage());
             // Its request was recorded without the key's label.
             List<String> told =
                     runtime.events().newest(EventFilter.ALL.withKey("release").withTopic(Topic.REQUESTS), 9).stream()
