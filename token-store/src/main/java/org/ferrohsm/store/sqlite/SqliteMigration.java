@@ -6,6 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.ferrohsm.platform.Durable;
 import org.ferrohsm.platform.PrivateFiles;
 import org.ferrohsm.store.api.StoreException;
@@ -16,9 +19,9 @@ import org.ferrohsm.store.api.StoreException.Kind;
  * release 1 looks at the format only when it opens a store.
  */
 record SqliteMigration(Database database) {
-    private static final int WAIT_MILLIS = 250;
+    private static final long LONGEST_PAUSE = TimeUnit.MILLISECONDS.toNanos(200);
     /** Programs that start together all look at the database before one of them can have it. */
-    private static final int ATTEMPTS = 20;
+    private static final int ATTEMPTS = 50;
 
     static int formatOf(Session session) {
         return session.value("PRAGMA user_version", row -> row.getInt(1));
@@ -40,7 +43,7 @@ record SqliteMigration(Database database) {
      */
     void run() {
         for (int attempt = 1; isDue(); attempt++) {
-            try (Session alone = database.openAlone(WAIT_MILLIS)) {
+            try (Session alone = database.openAlone(0)) {
                 // The connection keeps the lock after its first transaction.
                 alone.begin("BEGIN IMMEDIATE");
                 alone.commit();
@@ -59,6 +62,8 @@ record SqliteMigration(Database database) {
                                     + " it while it is in use; stop and upgrade the daemons and programs that use it",
                             e);
                 }
+                // A connection that waited for the lock would keep the others from getting it. Equal pauses would too.
+                LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(LONGEST_PAUSE));
             }
         }
     }
