@@ -15,8 +15,8 @@ EXAMPLES = PROJECT / "deploy/helm/examples"
 FIRST_RELEASE = "d413a0dd"
 # 1.0.0
 STABLE_RELEASE = "1d3fc514"
-# 1.1.0
-LAST_RELEASE = "6793ef56"
+# 1.2.0
+LAST_RELEASE = "6a0e2dc58"
 
 
 def run(*command, text=None, check=True):

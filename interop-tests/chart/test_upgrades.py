@@ -5,7 +5,7 @@ import unittest
 
 from charts import CHART, FIRST_RELEASE, LAST_RELEASE, PROJECT, STABLE_RELEASE, parent_chart, released_chart
 from kube import SHOP, Release, folder, load_image
-from machine import PATIENCE, say
+from machine import PATIENCE, say, until
 from servers import Postgres
 
 PLACE = "/mnt/backups/hsm"
@@ -49,8 +49,10 @@ class FirstChart(Upgrades):
         hsm.deploy({"keys": {"shop-new": {"type": "ed25519"}}}, options=["--reuse-values"])
         hsm.client().use("shop-new", "sign", data="aGVsbG8=")
         self.assertTrue(hsm.client().verifies(signature))
-        hsm.helm("rollback", "hsm", "1", "--wait")
-        self.assertTrue(hsm.client().verifies(signature))
+        # An image of release 1 refuses the migrated store.
+        if not self.image:
+            hsm.helm("rollback", "hsm", "1", "--wait")
+            self.assertTrue(hsm.client().verifies(signature))
         self.assertEqual(before, self.kept(hsm))
 
     def test_a_subchart_keeps_its_names_and_is_refused_where_it_cannot_look_them_up(self):
@@ -91,19 +93,35 @@ class LastChart(Upgrades):
         self.assertTrue(other.client().verifies(signature))
         self.assertEqual("aGVsbG8=", other.client().use("shop-new", "decrypt", ciphertext=ciphertext)["plaintext"])
 
-    def test_pods_on_postgres_are_upgraded_while_a_client_signs(self):
+    def test_pods_on_postgres_stop_once_for_a_new_format_and_otherwise_roll(self):
         database = Postgres()
         self.addCleanup(database.close)
-        hsm = Release(SHOP, {"replicas": 2}, pods=2)
+        hsm = Release(SHOP, {"replicas": 2, "backup": {"schedule": "0 2 1 1 *", "claim": "backups"}}, pods=2)
         self.addCleanup(hsm.close)
+        backups = hsm.claim("backups")
         hsm.values.append(database.values_for(hsm))
         hsm.chart = self.old
         hsm.deploy(self.image)
         signature = hsm.client().sign()
         hsm.chart = CHART
-        self.assertGreater(hsm.client().sign_during(hsm.deploy), 10)
+        if self.image:
+            self.migrate(hsm, backups)
+        else:
+            self.assertGreater(hsm.client().sign_during(hsm.deploy), 10)
         self.assertEqual([True] * 2, [hsm.client(pod=pod).verifies(signature) for pod in ("hsm-0", "hsm-1")])
         hsm.execute("daemon", "ferrohsm", "audit", "verify")
+
+    def migrate(self, hsm, backups):
+        """Follows the manual, after an upgrade that skips its steps has left the old pods at work."""
+        hsm.refusal()
+        self.assertIn("scale the StatefulSet hsm to 0", hsm.kubectl("logs", "job/hsm-migrate"))
+        hsm.client().sign()
+
+        hsm.back_up("before")
+        [file] = backups.glob("*.backup")
+        hsm.kubectl("scale", "statefulset", "hsm", "--replicas=0")
+        until(lambda: not hsm.get("pod", "hsm-0") and not hsm.get("pod", "hsm-1"), what="the pods' end")
+        hsm.deploy({"migrate": {"backup": {"claim": "backups", "file": file.name}}})
 
 
 class FirstStableChart(LastChart):
