@@ -7,8 +7,10 @@ import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.cbor.RowFields;
 import org.ferrohsm.store.entry.EntryCodec;
 
-/** The versions of the rows of kept calls (docs/spec/service.md). A row has the lowest that can hold it, because the
- * version is part of the stored digests by which a repeated or a denied call is recognised. */
+/**
+ * The versions of the rows of kept calls (docs/spec/service.md). A call has the lowest that can hold it, because the version is part of
+ * the stored digests by which a repeated or a denied call is recognised.
+ */
 final class CallFormat {
     static final long FIRST = 1;
     static final long SECOND = 2;

@@ -287,8 +287,7 @@ final class CallStore {
     }
 
     private static RecordFields encodeIndex(List<Entry> kept) {
-        RecordFields fields = RowFields.begin(
-                kept.stream().anyMatch(each -> each.meaning.length > 0) ? CallFormat.SECOND : CallFormat.FIRST);
+        RecordFields fields = RowFields.begin(CallFormat.SECOND);
         RowFields.putList(fields, 2, kept, Entry::encode);
         return fields;
     }

@@ -38,7 +38,7 @@ public final class RootEntry {
         this.slots = List.copyOf(slots);
     }
 
-    /** The entry of a store that has its first root key. The default seal alone keeps format 1, which every release can read. */
+    /** The entry of a store that has its first root key. */
     public static RootEntry of(List<SealSlot> slots, RootKey root) {
         return of(slots, new byte[0], root);
     }
@@ -50,9 +50,6 @@ public final class RootEntry {
 
     static RootEntry of(List<SealSlot> slots, byte[] earlierKeys, RootKey root) {
         boolean rotated = earlierKeys.length > 0;
-        if (!rotated && isOnlyDefault(slots)) {
-            return new RootEntry(slots.get(0).wrappedRoot(), slots, earlierKeys);
-        }
         ByteBuffer out = ByteBuffer.allocate(MAX_LENGTH)
                 .put(rotated ? ROTATED : WITH_SLOTS)
                 .put((byte) slots.size());
@@ -80,8 +77,7 @@ public final class RootEntry {
     public static RootEntry parse(byte[] bytes, String location) {
         if (bytes.length < 2 || (bytes[0] != WITH_SLOTS && bytes[0] != ROTATED)) {
             WrappedRoot.parse(bytes, location);
-            return new RootEntry(
-                    bytes, List.of(new SealSlot(SealSlot.DEFAULT, SealType.FILE, new byte[0], bytes)), new byte[0]);
+            return new RootEntry(bytes, List.of(SealSlot.ofDefault(bytes)), new byte[0]);
         }
         ByteBuffer in = ByteBuffer.wrap(bytes).position(2);
         int count = bytes[1];
@@ -130,7 +126,7 @@ public final class RootEntry {
         return slots.get(0).root().storeId().equals(root.storeId())
                 && version() == root.version()
                 && (version() == RootKey.FIRST_VERSION) == (earlierKeys.length == 0)
-                && MessageDigest.isEqual(bytes, with(slots, root).bytes);
+                && (!hasMac() || MessageDigest.isEqual(bytes, with(slots, root).bytes));
     }
 
     /** The version of the root key. */
@@ -164,10 +160,6 @@ public final class RootEntry {
     }
 
     public boolean hasOnlyDefaultSeal() {
-        return isOnlyDefault(slots);
-    }
-
-    private static boolean isOnlyDefault(List<SealSlot> slots) {
         return slots.size() == 1 && slots.get(0).name().equals(SealSlot.DEFAULT);
     }
 

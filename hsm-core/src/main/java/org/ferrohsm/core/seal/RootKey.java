@@ -5,6 +5,7 @@ package org.ferrohsm.core.seal;
 import java.security.SecureRandom;
 import java.util.EnumMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -203,7 +204,8 @@ public final class RootKey implements AutoCloseable {
 
     private static byte[] create(SealKey seal, SecureRandom random) {
         try (RootKey root = generate(random)) {
-            return root.wrap(seal, random);
+            return RootEntry.of(List.of(SealSlot.ofDefault(root.wrap(seal, random))), root)
+                    .bytes();
         }
     }
 

@@ -20,6 +20,11 @@ public record SealSlot(String name, SealType type, byte[] wrappedKey, byte[] wra
 
     static final int MAX_WRAPPED_KEY = 4096;
 
+    /** Returns the default seal, whose file has the seal key itself. */
+    static SealSlot ofDefault(byte[] wrappedRoot) {
+        return new SealSlot(DEFAULT, SealType.FILE, new byte[0], wrappedRoot);
+    }
+
     /** Names become file names, so they can contain neither dots nor slashes. */
     public static String requireName(String name) {
         if (!name.matches("[a-z0-9][a-z0-9-]{0,31}")) {

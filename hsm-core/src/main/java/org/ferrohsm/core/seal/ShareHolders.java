@@ -21,7 +21,7 @@ import org.ferrohsm.store.entry.EntryKind;
 import org.ferrohsm.store.entry.StoreEntry;
 
 /**
- * Who was given the shares of a seal (docs/spec/seal.md). It is an entry of its own, so that every release can read the seal itself.
+ * Who was given the shares of a seal (docs/spec/seal.md).
  *
  * @param fingerprint that of the seal, which changes with its shares
  * @param since when the shares were made, in milliseconds since 1970; 0 if that is not known

@@ -22,6 +22,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.store.Stores;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.Scopes;
@@ -102,9 +103,22 @@ class RootKeyTest {
     }
 
     @Test
-    void any_flipped_byte_of_the_wrapped_key_is_refused() {
+    void a_new_entry_has_a_mac_and_any_flipped_byte_of_it_is_refused() {
         RootKey.open(store, seal, RANDOM).close();
         byte[] entry = rootEntry();
+        assertEquals(2, entry[0]);
+        for (int i = 0; i < entry.length; i++) {
+            byte[] changed = entry.clone();
+            changed[i] ^= 1;
+            putRootEntry(changed);
+            assertThrows(HsmException.class, () -> RootKey.open(store, seal, RANDOM), "byte " + i);
+        }
+    }
+
+    @Test
+    void an_entry_of_format_1_opens_and_any_flipped_byte_of_it_is_refused() {
+        RootKey.open(store, seal, RANDOM).close();
+        byte[] entry = RootEntry.parse(rootEntry(), "test").slots().get(0).wrappedRoot();
         for (int i = 0; i < entry.length; i++) {
             byte[] changed = entry.clone();
             changed[i] ^= 1;
