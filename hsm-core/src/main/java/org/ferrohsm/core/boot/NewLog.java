@@ -28,6 +28,7 @@ import org.ferrohsm.core.access.ServiceAccounts;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.Requester;
 import org.ferrohsm.core.governance.Restoration;
+import org.ferrohsm.core.governance.TokenMigration;
 import org.ferrohsm.core.governance.approval.VoteCounter;
 import org.ferrohsm.core.governance.ledger.Coverage;
 import org.ferrohsm.core.governance.ledger.GovernanceTime;
@@ -84,6 +85,9 @@ final class NewLog {
     private final Clock clock;
     private final List<Path> written = new ArrayList<>();
 
+    /** What will change for the tokens of release 1. A daemon may be the first to open them, and would only log that. */
+    private List<TokenMigration.Report> migrations = List.of();
+
     /** For one use, in the store that {@code config} names. */
     NewLog(HsmConfig config, String actor) {
         this(config, actor, false, config.surroundings().clock(), config.surroundings()::nanos);
@@ -104,6 +108,7 @@ final class NewLog {
         try (LayeredStore store = new LayeredStore(StoreOpener.openToFill(config), keys.get(), seals, nanos, random)) {
             Begun begun = store.restore(tx -> begin(tx, store, source));
             done = true;
+            migrations.forEach(token -> token.sentences().forEach(config.failures()::tell));
             return begun;
         } catch (RuntimeException e) {
             // The new log may exist, and could never be verified without these files.
@@ -185,7 +190,8 @@ final class NewLog {
 
     private void record(StoreWriter tx, RootKey root, AuditLog audit, Source source, LastStates states) {
         Ledger ledger = new Ledger(root, audit, new GovernanceTime(clock, nanos, Host.boot()), random);
-        Restoration restoration = new Restoration(ledger, audit, new VoteCounter(engines), random);
+        VoteCounter votes = new VoteCounter(engines);
+        Restoration restoration = new Restoration(ledger, audit, votes, random);
         StateRoot stateRoot = new StateRoot(root, random);
         Coverage coverage = new Coverage(ledger, root, random);
         Requester requester = new Requester(actor, config.purpose(), null);
@@ -205,6 +211,7 @@ final class NewLog {
                     ended -> source.facts().review(token.id(), actor.account(), ended));
             coverage.restored(tx, token.id());
         }
+        migrations = StoreMigration.preview(tx, new TokenMigration(ledger, audit, votes, root, random));
         audit.append(
                 tx,
                 event(source)

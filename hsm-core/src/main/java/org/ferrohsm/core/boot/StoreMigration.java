@@ -63,17 +63,21 @@ record StoreMigration(HsmConfig config, Clock clock, LongSupplier nanos) {
             RootKey root = store.innerKey();
             Ledger ledger = new Ledger(root, audit, new GovernanceTime(clock, nanos, Host.boot()), random);
             TokenMigration migration = new TokenMigration(ledger, audit, new VoteCounter(engines), root, random);
-            UncheckedStore rows = new UncheckedStore(store);
-            List<TokenMigration.Report> reports = new ArrayList<>();
-            for (TokenRow row : due(migration, rows)) {
-                try {
-                    reports.add(rows.read(tx -> migration.preview(tx, row)));
-                } catch (HsmException e) {
-                    reports.add(new TokenMigration.Report(List.of(unmigrated(row, e)), false));
-                }
-            }
-            return List.copyOf(reports);
+            return new UncheckedStore(store).read(tx -> preview(tx, migration));
         }
+    }
+
+    /** Says what the second step will do, in a store that is unsealed. */
+    static List<TokenMigration.Report> preview(StoreReader tx, TokenMigration migration) {
+        List<TokenMigration.Report> reports = new ArrayList<>();
+        for (TokenRow row : due(migration, tx.tokens())) {
+            try {
+                reports.add(migration.preview(tx, row));
+            } catch (HsmException e) {
+                reports.add(new TokenMigration.Report(List.of(unmigrated(row, e)), false));
+            }
+        }
+        return reports;
     }
 
     /** Refuses to migrate a store in which a token could never be administered again. */
@@ -123,13 +127,13 @@ record StoreMigration(HsmConfig config, Clock clock, LongSupplier nanos) {
     }
 
     private static List<TokenRow> unfinished(ServiceParts parts, UncheckedStore store) {
-        return store.raw().isReadOnly() ? List.of() : due(parts.migration, store);
+        return store.raw().isReadOnly() ? List.of() : due(parts.migration, store.read(StoreReader::tokens));
     }
 
     /** A damaged row is left out, because every use of its token reports that. */
-    private static List<TokenRow> due(TokenMigration migration, UncheckedStore store) {
+    private static List<TokenRow> due(TokenMigration migration, List<TokenRow> tokens) {
         List<TokenRow> due = new ArrayList<>();
-        for (TokenRow row : store.read(StoreReader::tokens)) {
+        for (TokenRow row : tokens) {
             try {
                 if (migration.isDue(row)) {
                     due.add(row);

@@ -206,6 +206,21 @@ class MigrationTest {
         assertWholeAndTightened();
     }
 
+    @ParameterizedTest
+    @FieldSource("org.ferrohsm.interop.walk.ReleasedStoresTest#GOVERNED")
+    void a_restore_to_postgres_says_what_will_need_votes(String store) throws Exception {
+        unpack(store);
+        node.useStore(PostgresServer.shared().newStore());
+
+        assertSays(
+                node.run("backup restore {}", STORES.resolve(store).resolve("store.backup"))
+                        .succeeded(),
+                "these acts need 1 of officers too",
+                "met among ann");
+
+        assertWholeAndTightened();
+    }
+
     @Test
     void the_doctor_names_a_token_that_is_not_migrated() throws Exception {
         unpack(LAST);

@@ -39,6 +39,7 @@ import org.ferrohsm.core.session.Caller;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.interop.fixture.Store;
 import org.ferrohsm.rest.boot.ServiceInThisJvm;
+import org.ferrohsm.store.fixture.PostgresServer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Reads nearly every kind of entry from stores that a release wrote with {@code released/entries.sh}. The clock is set back to that
@@ -100,6 +102,10 @@ class ReleasedEntriesTest {
 
     private void open(List<String> store) throws IOException {
         unpack(store);
+        startWithPlace();
+    }
+
+    private void startWithPlace() throws IOException {
         Files.deleteIfExists(VOLUME);
         Files.createSymbolicLink(VOLUME, node.file("target/released"));
         Files.writeString(
@@ -123,6 +129,26 @@ class ReleasedEntriesTest {
     @FieldSource("STORES")
     void everything_is_listed_as_the_release_listed_it_and_the_log_verifies(List<String> store) throws IOException {
         open(store);
+
+        assertListedAsThen();
+    }
+
+    /** All releases have the same tables on PostgreSQL, and a copy takes the rows as they are. */
+    @ParameterizedTest
+    @FieldSource("STORES")
+    void the_same_rows_open_on_postgres(List<String> store) throws IOException {
+        unpack(store);
+        String url = PostgresServer.shared().newStore();
+        node.environment().put("FERROHSM_MODE", "embedded");
+        node.run("store copy {}", url).succeeded();
+        node.environment().remove("FERROHSM_MODE");
+        node.useStore(url);
+        startWithPlace();
+
+        assertListedAsThen();
+    }
+
+    private void assertListedAsThen() throws IOException {
 
         ((ObjectNode) facts.required("listings")).remove("approval list");
         assertEquals(
@@ -234,10 +260,13 @@ class ReleasedEntriesTest {
         assertRestores(PLACE, "new");
     }
 
-    @Test
-    void the_backup_of_the_release_restores() throws IOException {
-        unpack(PLAIN);
+    @ParameterizedTest
+    @ValueSource(strings = {"1.1.0/plain.zip", "1.2.0/plain.zip"})
+    void the_backup_and_the_place_of_a_release_restore(String archive) throws IOException {
+        unpack(List.of(archive));
+
         assertRestores(node.file("store.backup"), "gone");
+        assertRestores(node.file("target/released/place"), "web");
     }
 
     /** An index that does not open is built again in silence, and would then have other bytes. */
@@ -299,7 +328,17 @@ class ReleasedEntriesTest {
     }
 
     private void assertRestores(Path source, String label) throws IOException {
-        try (Node copy = new Node(folder.resolve("copy"), "sqlite:" + folder.resolve("copy/store.db"))) {
+        Path home = Files.createTempDirectory(folder, "copy");
+        assertRestores(source, label, home, "sqlite:" + home.resolve("store.db"));
+        assertRestores(
+                source,
+                label,
+                Files.createTempDirectory(folder, "cluster"),
+                PostgresServer.shared().newStore());
+    }
+
+    private void assertRestores(Path source, String label, Path home, String store) throws IOException {
+        try (Node copy = new Node(home, store)) {
             String seal = ".config/ferrohsm/seal.key";
             copy.write(seal, Files.readAllBytes(node.file(seal)));
             copy.run("backup restore {}", source).succeeded();
