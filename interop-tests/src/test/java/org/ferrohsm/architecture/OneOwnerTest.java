@@ -44,7 +44,7 @@ class OneOwnerTest {
                             "unwrap",
                             "encapsulate",
                             "decapsulate"),
-            KeyOperations.class, Set.of("changeState", "rotate", "tag", "importPair", "importObjects"),
+            KeyOperations.class, Set.of("importObjects"),
             ObjectService.class, Set.of("create", "createAll", "copy", "change", "destroy"),
             KeyService.class,
                     Set.of(

@@ -21,6 +21,7 @@ import java.security.Signature;
 import java.security.cert.Certificate;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Stream;
 import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
@@ -28,6 +29,7 @@ import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.X509KeyManager;
 import org.ferrohsm.core.admin.KeyOperations.Transition;
+import org.ferrohsm.core.admin.NamedChange;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmRuntime;
@@ -35,6 +37,7 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Cku;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.jca.key.KeyReader;
@@ -84,7 +87,7 @@ class KeyStatesInJavaTest {
         change(handle, Transition.RESUME);
         assertTrue(verifies(old.getPublic(), signer(old.getPrivate()).sign()));
 
-        operator.lifecycle().rotate(session, "release", "");
+        operator.lifecycle().named().apply(session, NamedChange.rotate("release"), "");
         assertRefused(() -> signer(old.getPrivate()).sign(), "retired");
         assertFalse(verifies(
                 old.getPublic(),
@@ -96,7 +99,7 @@ class KeyStatesInJavaTest {
         store.setKeyEntry("orders", new SecretKeySpec(new byte[32], "AES"), null, null);
         long handle = find(Cko.CKO_SECRET_KEY);
         byte[] encrypted = crypt(Cipher.ENCRYPT_MODE, "orders", new byte[3]);
-        operator.lifecycle().rotate(session, "orders", "");
+        operator.lifecycle().named().apply(session, NamedChange.rotate("orders"), "");
         assertRefused(() -> crypt(Cipher.ENCRYPT_MODE, "orders@1", new byte[3]), "retired");
         change(handle, Transition.ARCHIVE);
         assertFalse(store.containsAlias("orders@1"));
@@ -108,7 +111,7 @@ class KeyStatesInJavaTest {
     @ValueSource(strings = {"SunX509", "PKIX"})
     void key_managers_offer_only_keys_that_can_sign_and_a_retired_one_still_decrypts(String manager) throws Exception {
         KeyPair old = certified(manager);
-        operator.lifecycle().rotate(session, manager, "");
+        operator.lifecycle().named().apply(session, NamedChange.rotate(manager), "");
         assertEquals(List.of(), offered(manager));
         PrivateKey current = (PrivateKey) store.getKey(manager, null);
         long handle = operator.objects()
@@ -173,7 +176,8 @@ class KeyStatesInJavaTest {
     }
 
     private static void change(long key, Transition transition) {
-        operator.lifecycle().change(session, key, transition, "");
+        UUID id = session.access().open(key, Fault.KEY_HANDLE_INVALID).id();
+        operator.lifecycle().named().apply(session, NamedChange.move(NamedChange.Target.object(id), transition), "");
     }
 
     private static void assertRefused(Executable use, String state) {

@@ -16,7 +16,7 @@ import org.ferrohsm.core.ck.Cku;
 /**
  * {@code ferrohsm-seal-pkcs11 encrypt|decrypt MODULE TOKEN KEY PIN-FILE CONTEXT}: one AES-GCM operation in another HSM, for
  * the {@code pkcs11} seal. Reads an IV and the data from standard input. Writes the IV and the ciphertext, or the
- * plaintext. Applications with the jars of earlier releases run it too, so this interface must stay as it is.
+ * plaintext.
  */
 final class SealHelper {
     private static final int PIN_REFUSED = 3;

@@ -3,7 +3,6 @@
 package org.ferrohsm.cli.client;
 
 import java.util.Map;
-import java.util.Optional;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.output.ExitCode;
@@ -29,8 +28,7 @@ public final class ClientToken extends CredentialVerb {
     @Override
     protected ExitCode run() {
         try (Hsm hsm = invocation.open()) {
-            NewCredential made =
-                    hsm.admin().clients().createCredential(login(hsm), client, false, days, Optional.empty());
+            NewCredential made = hsm.admin().clients().createCredential(login(hsm), client, days);
             String expires = Table.time(made.info().expires());
             invocation.remark(
                     "API token " + made.info().id() + " is valid until " + expires + ". It cannot be shown again.");

@@ -4,13 +4,13 @@ package org.ferrohsm.cli.governance;
 
 import java.nio.file.Path;
 import java.util.Map;
+import org.ferrohsm.cli.command.FormatOption;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.OutputFile;
 import org.ferrohsm.cli.command.Requests;
 import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
-import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.change.RequestFile;
@@ -30,8 +30,8 @@ public final class ApprovalExport extends Verb {
     @Option(names = "--out", required = true, paramLabel = "FILE", description = "a new file")
     Path out = Path.of("");
 
-    @Option(names = "--format", paramLabel = "N", description = "2, the only format that is written")
-    int format = 2;
+    @Mixin
+    FormatOption format = new FormatOption();
 
     ApprovalExport(Invocation invocation) {
         super(invocation);
@@ -39,11 +39,7 @@ public final class ApprovalExport extends Verb {
 
     @Override
     protected ExitCode run() {
-        if (format != 2) {
-            throw new CliException(
-                    ExitCode.USAGE,
-                    "--format must be 2: leave it out, and upgrade an approver's command that cannot read the file");
-        }
+        format.checked();
         try (Hsm hsm = invocation.open()) {
             Requests requests = request.among(invocation, hsm, choice);
             RequestRecord record = request.in(requests);

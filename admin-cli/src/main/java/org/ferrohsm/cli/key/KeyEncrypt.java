@@ -5,20 +5,19 @@ package org.ferrohsm.cli.key;
 import java.security.SecureRandom;
 import org.ferrohsm.cli.command.ChosenKey;
 import org.ferrohsm.cli.command.DataFiles;
+import org.ferrohsm.cli.command.FormatOption;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.KeyName;
 import org.ferrohsm.cli.command.PinOption;
 import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
-import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.pki.EncryptedFile;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.admin.NamedKeyOperations.Version;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** {@code key encrypt}. */
 @Command(
@@ -40,8 +39,8 @@ public final class KeyEncrypt extends Verb {
     @Mixin
     AssociatedData associated = new AssociatedData();
 
-    @Option(names = "--format", paramLabel = "N", description = "2, the only format that is written")
-    int format = 2;
+    @Mixin
+    FormatOption format = new FormatOption();
 
     KeyEncrypt(Invocation invocation) {
         super(invocation);
@@ -49,17 +48,13 @@ public final class KeyEncrypt extends Verb {
 
     @Override
     protected ExitCode run() {
-        if (format != 2) {
-            throw new CliException(
-                    ExitCode.USAGE,
-                    "--format must be 2: leave it out, and upgrade a command that cannot read the file");
-        }
+        int fileFormat = format.checked();
         try (Hsm hsm = invocation.open()) {
             Session session = pin.loginFor(key, invocation, hsm, choice.in(hsm));
             ChosenKey chosen = key.one(hsm, session);
             FileKeys keys = new FileKeys(session, chosen.openHalf(session), associated.bytes());
             long version = chosen.version().map(Version::number).orElse(0L);
-            EncryptedFile.FirstLine line = new EncryptedFile.FirstLine(format, keys.method(), version);
+            EncryptedFile.FirstLine line = new EncryptedFile.FirstLine(fileFormat, keys.method(), version);
             files.write(
                     invocation,
                     out -> files.read(in -> {

@@ -194,8 +194,7 @@ record TokenSetup(Invocation invocation, Release release, Folders folders, Clock
                 invocation.pins().current("file:" + folders.pins().resolve("so-pin"), "SO PIN", "--so-pin")) {
             NewCredential made = hsm.admin()
                     .clients()
-                    .createCredential(
-                            hsm.login(token, Cku.CKU_SO, pin).handle(), METRICS, false, METRICS_DAYS, Optional.empty());
+                    .createCredential(hsm.login(token, Cku.CKU_SO, pin).handle(), METRICS, METRICS_DAYS);
             release.change(
                     release.secret(METRICS),
                     secret -> secret.with(

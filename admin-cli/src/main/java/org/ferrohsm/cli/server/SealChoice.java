@@ -110,15 +110,10 @@ record SealChoice(ServerSystem system, ServerOptions options, Interview intervie
         }
     }
 
-    /** Release 1.1.0 split a name with a space into several, and its scripts repeat that name. */
-    private boolean namesSame(String text) {
-        return String.join(" ", holders(text)).equals(String.join(" ", state.holders()));
-    }
-
     /** Only a new store gets shares. {@code areMade} says that it has them, so that the answers cannot change. */
     void askHolders(boolean areMade) {
         if (areMade || state.has(Item.INHERITS)) {
-            if ((options.holders != null && !namesSame(options.holders))
+            if ((options.holders != null && !holders(options.holders).equals(state.holders()))
                     || (options.threshold != null
                             && !options.threshold.toString().equals(state.get(Item.THRESHOLD)))) {
                 throw wrong(

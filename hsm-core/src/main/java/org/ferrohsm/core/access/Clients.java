@@ -160,10 +160,6 @@ public final class Clients {
         return create(session, prepare(session, name, certificate, Optional.empty(), days, account));
     }
 
-    public NewCredential createCredential(Session session, String name, Callers callers, long days, String account) {
-        return create(session, prepareCredential(session, name, callers, days, account));
-    }
-
     private NewCredential create(Session session, Prepared prepared) {
         change(session, rows -> Optional.of(prepared.store.apply(rows)));
         return prepared.credential;

@@ -35,7 +35,6 @@ import org.ferrohsm.core.service.AwaitedCalls;
 import org.ferrohsm.core.service.CryptoService;
 import org.ferrohsm.core.service.GovernanceService;
 import org.ferrohsm.core.service.HealthService;
-import org.ferrohsm.core.service.KeyImport;
 import org.ferrohsm.core.service.KeyService;
 import org.ferrohsm.core.service.MessageService;
 import org.ferrohsm.core.service.MessageSigningService;
@@ -282,11 +281,6 @@ public final class HsmRuntime implements AutoCloseable {
 
     public ObjectService objects() {
         return parts.objects;
-    }
-
-    /** Private keys that come as files. */
-    public KeyImport imports() {
-        return parts.imports;
     }
 
     /** What the SO says of keys that others use. */

@@ -48,7 +48,6 @@ import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.service.GovernanceService;
 import org.ferrohsm.core.service.HealthService;
 import org.ferrohsm.core.service.Indicator;
-import org.ferrohsm.core.service.KeyImport;
 import org.ferrohsm.core.service.KeyService;
 import org.ferrohsm.core.service.MessageService;
 import org.ferrohsm.core.service.MessageSigningService;
@@ -100,7 +99,6 @@ final class ServiceParts {
     final TokenDeletion deletion;
     final SessionService sessions;
     final ObjectService objects;
-    final KeyImport imports;
     final OfficerService officer;
     final KeyService keys;
     final Lifecycle lifecycle;
@@ -229,7 +227,6 @@ final class ServiceParts {
                         .filter(config.values()::isSet)
                         .map(config.values()::flag));
         objects = new ObjectService(resolver, mechanisms, keeper, random);
-        imports = new KeyImport(mechanisms);
         officer = new OfficerService(resolver, keeper, values::candidates);
         Nonces nonces = new Nonces(new UsedIvs(transactions, root), random);
         keys = new KeyService(resolver, mechanisms, keeper, gate, nonces);

@@ -25,7 +25,7 @@ final class BackupFindings {
     private BackupFindings() {}
 
     static void of(Examination examination) {
-        Unsaved unsaved = UnsavedViews.of(examination.runtime(), token -> false);
+        Unsaved unsaved = UnsavedViews.of(examination.runtime());
         last(examination, unsaved);
         keys(examination, unsaved);
         boolean isStalled = unsaved.waits()

@@ -7,11 +7,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.function.Predicate;
 import org.ferrohsm.core.admin.StoreOperations.BackupPlace;
 import org.ferrohsm.core.admin.StoreOperations.Unsaved;
-import org.ferrohsm.core.admin.StoreOperations.UnsavedKey;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.token.KeySaving;
 import org.ferrohsm.platform.Durable;
@@ -23,8 +20,7 @@ public final class UnsavedViews {
 
     private UnsavedViews() {}
 
-    /** Names only the keys of the tokens that the caller may see. */
-    public static Unsaved of(HsmRuntime runtime, Predicate<UUID> sees) {
+    public static Unsaved of(HsmRuntime runtime) {
         KeySaving saving = runtime.backups().saving();
         KeySaving.Count count = saving.count();
         Optional<Path> store = runtime.config().storeFile();
@@ -32,10 +28,6 @@ public final class UnsavedViews {
                 count.keys(),
                 count.since(),
                 count.ofClients(),
-                count.named().stream()
-                        .filter(note -> sees.test(note.token()))
-                        .map(note -> new UnsavedKey(note.id(), note.client(), note.label()))
-                        .toList(),
                 saving.waits(),
                 saving.places().states().stream()
                         .map(place -> new BackupPlace(

@@ -22,8 +22,8 @@ import org.ferrohsm.store.entry.StoreEntry;
 
 /**
  * Stores extra data for an open request that changes approvers or clients: the resulting approvers, or the name of the
- * client's row. It uses the same entry as the saved calls, which only requests for keys have. So every release removes
- * the data when the request ends.
+ * client's row. It uses the same entry as the saved calls, which only requests for keys have. So the data is removed
+ * when the request ends.
  */
 final class RequestNotes {
     private RequestNotes() {}

@@ -63,7 +63,7 @@ public final class VersionedKeys {
         caller.require(Right.CREATE);
         requireLabel(caller, label);
         Set<KeyUsage> uses = uses(request);
-        // Kept calls of earlier releases have only the first four parts.
+        // The stored digests of kept calls depend on this exact text.
         String details = String.join(
                         " ",
                         request.spec.toString(),

@@ -14,11 +14,10 @@ import org.ferrohsm.crypto.mechanism.family.PrivateKeyFile;
 
 /** The import of private keys from PKCS#8. */
 public final class KeyImport {
-    private final MechanismTable mechanisms;
+    private KeyImport() {}
 
-    public KeyImport(MechanismTable mechanisms) {
-        this.mechanisms = mechanisms;
-    }
+    /** The templates that create a key pair, and its SubjectPublicKeyInfo. */
+    public record Halves(Template publicKey, Template privateKey, byte[] publicKeyInfo) {}
 
     /**
      * The templates of a private key and its public half.
@@ -28,14 +27,6 @@ public final class KeyImport {
      * @param secret what else the private half has
      * @throws org.ferrohsm.core.fault.HsmException WRAPPED_KEY_INVALID if this is no private key that a token can hold
      */
-    public Halves halves(SecretBytes pkcs8, Template open, Template secret) {
-        return halves(mechanisms, pkcs8, open, secret);
-    }
-
-    /** The templates that create a key pair, and its SubjectPublicKeyInfo. */
-    public record Halves(Template publicKey, Template privateKey, byte[] publicKeyInfo) {}
-
-    /** Like {@link #halves(SecretBytes, Template, Template)}, without a token. */
     public static Halves halves(MechanismTable mechanisms, SecretBytes pkcs8, Template open, Template secret) {
         long keyType = PrivateKeyFile.keyType(pkcs8);
         KeyCodec codec = mechanisms.codec(keyType);

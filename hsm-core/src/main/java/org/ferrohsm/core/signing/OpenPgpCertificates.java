@@ -15,7 +15,6 @@ import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.KeyAction.CertifyOpenPgp;
 import org.ferrohsm.core.admin.KeyAction.SignFiles;
 import org.ferrohsm.core.admin.KeyType;
-import org.ferrohsm.core.admin.NamedKeyOperations.OpenPgpExpiry;
 import org.ferrohsm.core.admin.OpenPgpChange;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -35,7 +34,6 @@ import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.signing.OpenPgpWriter.Kind;
 import org.ferrohsm.core.signing.OpenPgpWriter.Proposal;
 import org.ferrohsm.core.token.Identities;
-import org.ferrohsm.core.token.OpenPgpExpiries;
 import org.ferrohsm.crypto.object.HsmObject;
 
 /**
@@ -58,16 +56,6 @@ public record OpenPgpCertificates(BatchSigning signing, NamedKeys named) {
 
     public Optional<OpenPgpCertificate> find(Session session, HsmObject key) {
         return store(session).of(key);
-    }
-
-    /** With a login, this reads all certificates first, so that it knows those that release 1.0.0 has stored. */
-    public List<OpenPgpExpiry> expiries(Session session) {
-        if (session.access().seesPrivate()) {
-            store(session).watchAll();
-        }
-        return session.access()
-                .store()
-                .read(tx -> OpenPgpExpiries.watched(tx, session.access().token()));
     }
 
     /** Refuses a key whose signatures verifiers would refuse. */

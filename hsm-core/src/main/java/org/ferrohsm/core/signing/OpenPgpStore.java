@@ -4,17 +4,14 @@ package org.ferrohsm.core.signing;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import org.ferrohsm.core.admin.NamedKeyOperations.OpenPgpExpiry;
 import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.named.KeyLookup;
 import org.ferrohsm.core.named.NamedKeys;
-import org.ferrohsm.core.named.ValueIndex;
 import org.ferrohsm.core.openpgp.OpenPgpCertificate;
 import org.ferrohsm.core.openpgp.OpenPgpKey;
 import org.ferrohsm.core.service.OpenPgpEntry;
@@ -23,10 +20,8 @@ import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.OpenPgpExpiries;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyState;
-import org.ferrohsm.store.api.ObjectPosition;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
-import org.ferrohsm.store.entry.EntryKind;
 
 /**
  * The OpenPGP certificates of a token, as one session sees them (docs/spec/signed-files.md). Each is stored under its primary key, even
@@ -34,8 +29,6 @@ import org.ferrohsm.store.entry.EntryKind;
  * trash, and are there again when a destroyed key is imported.
  */
 record OpenPgpStore(NamedKeys named, Session session) {
-    private static final int PAGE = 256;
-
     /** The certificate that a key belongs to, as its primary key or as a subkey. */
     Optional<OpenPgpCertificate> of(HsmObject key) {
         return read(tx -> of(tx, key));
@@ -112,25 +105,6 @@ record OpenPgpStore(NamedKeys named, Session session) {
                 return List.of();
             });
         }
-    }
-
-    /** The same for all keys. */
-    void watchAll() {
-        if (read(EntryKind.OPENPGP.in(token(), "")::suffixes).isEmpty()) {
-            return;
-        }
-        long position = 0;
-        List<ObjectPosition> page;
-        do {
-            long from = position;
-            page = read(tx -> tx.findObjects(token(), Map.of(), from, PAGE));
-            for (ObjectPosition row : page) {
-                position = row.position();
-                ValueIndex.open(session.access(), row.id())
-                        .filter(each -> each.objectClass() == Cko.CKO_PRIVATE_KEY)
-                        .ifPresent(key -> of(key).ifPresent(certificate -> watch(key, certificate)));
-            }
-        } while (page.size() == PAGE);
     }
 
     private static Optional<OpenPgpExpiry> expiry(OpenPgpCertificate certificate, HsmObject key) {

@@ -118,7 +118,7 @@ final class Link {
             case 409 -> Answer.failure(member, Kind.STALE, "is out of step (" + reason + ")");
             case 412 -> Answer.failure(member, Kind.RESTARTED, "lost the first round (" + reason + ")");
             case 401 -> unavailable(member, "does not accept the front's API token", reason);
-            case 404 -> unavailable(member, "is not a co-signer, or has an older release", reason);
+            case 404 -> unavailable(member, "is not a co-signer", reason);
             default -> unavailable(member, "is not available (HTTP status " + reply.status() + ")", reason);
         };
     }

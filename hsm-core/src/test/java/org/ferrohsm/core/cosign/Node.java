@@ -153,10 +153,8 @@ final class Node {
                                 List.of(),
                                 List.of()),
                         exists);
-        credential = asOfficer
-                .clients()
-                .createCredential(so.handle(), "front", false, 1, Optional.empty())
-                .secret();
+        credential =
+                asOfficer.clients().createCredential(so.handle(), "front", 1).secret();
         return this;
     }
 

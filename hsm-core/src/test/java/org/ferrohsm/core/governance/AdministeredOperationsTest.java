@@ -21,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -116,9 +115,7 @@ class AdministeredOperationsTest {
             attempts.put("keys.trust", () -> admin.keys().trust(so, id, true));
             attempts.put("keys.impose", () -> admin.keys().impose(so, id, Cka.CKA_UNWRAP_TEMPLATE, template));
             attempts.put("clients.put", () -> admin.clients().put(so, client, false));
-            attempts.put(
-                    "clients.createCredential",
-                    () -> admin.clients().createCredential(so, "ci", false, 1, Optional.empty()));
+            attempts.put("clients.createCredential", () -> admin.clients().createCredential(so, "ci", 1));
             attempts.put(
                     "webhooks.put",
                     () -> admin.webhooks()

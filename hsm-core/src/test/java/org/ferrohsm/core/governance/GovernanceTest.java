@@ -30,6 +30,7 @@ import org.ferrohsm.core.ck.Ckg;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fixture.GovernedToken;
+import org.ferrohsm.core.fixture.KeyUser;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.RequestWording;
 import org.ferrohsm.core.governance.approval.Verdict;
@@ -252,13 +253,13 @@ class GovernanceTest {
         var objects = governed.fixture.hsm.objects();
         Template tags = Template.builder().put(PolicyTags.ATTRIBUTE, "slow").build();
         assertFault(Fault.ATTRIBUTE_READ_ONLY, () -> objects.change(session, key, tags));
-        UUID request = refused(() -> governed.fixture.hsm.lifecycle().retag(session, key, "slow"));
+        UUID request = refused(() -> new KeyUser(governed.fixture, session).retag(key, "slow"));
         assertEquals(
                 "give the key \"signing\" the policy tags slow in place of release, which exempts it from a policy rule",
                 RequestWording.action(governed.request(request).request()));
         assertFault(Fault.FUNCTION_REJECTED, () -> governed.approve(request, governed.alice), "1 of officers");
         governed.approve(request, governed.olga);
-        governed.fixture.hsm.lifecycle().retag(session, key, "slow");
+        new KeyUser(governed.fixture, session).retag(key, "slow");
         governed.sign(session, key, "free now");
     }
 

@@ -27,6 +27,7 @@ import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fixture.GovernedToken;
 import org.ferrohsm.core.fixture.HsmFixture;
+import org.ferrohsm.core.fixture.KeyUser;
 import org.ferrohsm.core.governance.approval.RequestWording;
 import org.ferrohsm.core.mechanism.parameter.GcmParameters;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
@@ -283,8 +284,8 @@ class OtherNamesTest {
         begin(key);
         Session other = elsewhere(Cku.CKU_USER, HsmFixture.PIN);
         long same = governed.fixture.only(other, Cko.CKO_SECRET_KEY, "salaries");
-        governed.approve(refused(() -> governed.fixture.hsm.lifecycle().retag(other, same, "payroll")), governed.olga);
-        governed.fixture.hsm.lifecycle().retag(other, same, "payroll");
+        governed.approve(refused(() -> new KeyUser(governed.fixture, other).retag(same, "payroll")), governed.olga);
+        new KeyUser(governed.fixture, other).retag(same, "payroll");
         assertStopped();
     }
 

@@ -101,8 +101,7 @@ class TimeResetTest {
     }
 
     private NewCredential credential(long days) {
-        return approved(
-                () -> admin.clients().createCredential(officer.handle(), "shop", false, days, Optional.empty()));
+        return approved(() -> admin.clients().createCredential(officer.handle(), "shop", days));
     }
 
     private void use(NewCredential credential) {

@@ -242,9 +242,8 @@ class IndicatorTest {
                             officer.handle(),
                             new Client("app", List.of("olga"), rights, List.of("*"), List.of(), List.of()),
                             false);
-            credential = admin.clients()
-                    .createCredential(officer.handle(), "app", false, 1, Optional.empty())
-                    .secret();
+            credential =
+                    admin.clients().createCredential(officer.handle(), "app", 1).secret();
             admin.service().createKeyWith(credential, derived("old"));
         }
         try (HsmFixture after = withJar(folder, JAR)) {

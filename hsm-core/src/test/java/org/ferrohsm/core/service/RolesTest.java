@@ -29,6 +29,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fixture.GovernedToken;
 import org.ferrohsm.core.fixture.HsmFixture;
+import org.ferrohsm.core.fixture.KeyUser;
 import org.ferrohsm.core.governance.Voter;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.maintenance.AuditService;
@@ -91,7 +92,7 @@ class RolesTest {
                 session -> governed.sign(session, only(session, "signing"), "data"));
         attempts.put(
                 "change a governed key's tags",
-                session -> governed.fixture.hsm.lifecycle().retag(session, only(session, "signing"), "slow"));
+                session -> new KeyUser(governed.fixture, session).retag(only(session, "signing"), "slow"));
         attempts.put(
                 "destroy a private key",
                 session -> governed.fixture.hsm.objects().destroy(session, only(session, "free")));

@@ -110,10 +110,7 @@ public interface AuthorityOperations {
 
     AuthorityStatus status(long session, UUID key);
 
-    /** The token's CAs that verifiers may still need a list of. It needs no login. */
-    List<AuthorityStatus> inUse(long session);
-
-    /** The same for a caller of the HTTP service with the right {@code monitor}. */
+    /** Returns the token's CAs that verifiers may still need a list of, for a client with the right {@code monitor}. */
     List<AuthorityStatus> monitor(String credential);
 
     /** The newest list with this id in DER, in whichever token it is. */

@@ -166,23 +166,7 @@ public interface ClientOperations {
     }
 
     /** A client with its credentials. */
-    record ClientInfo(Client client, List<CredentialInfo> credentials) {
-        /** When its last credential expires, not counting those for KMIP. */
-        public Optional<Long> lastExpiry() {
-            return credentials.stream()
-                    .filter(each -> each.kmipCertificate().isEmpty())
-                    .map(CredentialInfo::expires)
-                    .max(Long::compare);
-        }
-
-        /** When each KMIP certificate expires. None replaces another: a primary and its replicas can have one each. */
-        public List<Long> kmipExpiries() {
-            return credentials.stream()
-                    .filter(each -> each.kmipCertificate().isPresent())
-                    .map(CredentialInfo::expires)
-                    .toList();
-        }
-    }
+    record ClientInfo(Client client, List<CredentialInfo> credentials) {}
 
     /** A new credential. The token does not keep the secret. */
     record NewCredential(CredentialInfo info, String secret) {}
@@ -276,27 +260,14 @@ public interface ClientOperations {
     /** For the SO: removes a client, without waiting for approval. */
     void remove(long session, String name);
 
-    /** For the SO, or an owner who has logged in by name. */
-    NewCredential createCredential(
-            long session, String client, boolean certificate, long days, Optional<String> account);
+    /** Creates an API token. It is for the SO, or an owner who has logged in by name. */
+    NewCredential createCredential(long session, String client, long days);
 
-    /** The same for the service to keep for callers with this identity, which no other token may have. */
-    NewCredential createCredentialFor(long session, String client, Identity identity, long days, String account);
-
-    /**
-     * The same for JWTs that also meet conditions. No other client may have JWTs that could meet them too.
-     *
-     * @param identity its name is the exact subject, or empty
-     * @param claims as {@link JwtConditions} has them
-     */
-    NewCredential createCredentialForClaims(
-            long session, String client, Identity identity, List<String> claims, long days, String account);
-
-    /** The same for PKCS#11 and Java over the network. The client must have the right {@code remote}. */
+    /** Creates a credential for PKCS#11 and Java over the network. The client must have the right {@code remote}. */
     NewCredential createRemoteCredential(long session, String client, long days);
 
     /**
-     * The same for the service to keep for one certificate of a client that has the right {@code kmip}. It opens nothing but KMIP.
+     * Creates a credential that the service keeps for one certificate of a client that has the right {@code kmip}. It opens nothing but KMIP.
      *
      * @param fingerprint the certificate's SHA-256, in lower-case hexadecimal
      * @param expires when the certificate does, in milliseconds since 1970

@@ -22,8 +22,12 @@ public interface CredentialOperations {
     record Reissued(List<String> credentials, List<ServiceFile> files, List<String> stranded) {}
 
     /**
-     * Like {@link ClientOperations#createCredentialForClaims}. The token also keeps the file's form, if the caller could put a file
-     * into the service's folder.
+     * Creates a credential that the service keeps for callers with this identity, which no other token may have. No other client may
+     * have JWTs that could meet the same conditions. The token also keeps the file's form, if the caller could put a file into the
+     * service's folder.
+     *
+     * @param identity for JWTs, its name is the exact subject, or empty
+     * @param claims as {@link JwtConditions} has them
      */
     NewCredential create(
             long session,

@@ -51,9 +51,6 @@ public interface GovernanceOperations {
 
     List<Enrollment> approvers(long session);
 
-    /** For the SO: adds an approver. */
-    void enroll(long session, Enrollment approver);
-
     /** For the SO: removes an approver. */
     void removeApprover(long session, String name);
 

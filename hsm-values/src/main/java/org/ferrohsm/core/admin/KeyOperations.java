@@ -5,10 +5,8 @@ package org.ferrohsm.core.admin;
 import java.util.List;
 import java.util.Optional;
 import org.ferrohsm.core.attribute.Template;
-import org.ferrohsm.core.call.KeyPairHandles;
-import org.ferrohsm.core.secret.SecretBytes;
 
-/** What PKCS#11 has no function for: importing a key file, policy tags, and the SO's decisions about users' keys. */
+/** What PKCS#11 has no function for: imports of many objects, jobs, and the SO's decisions about users' keys. */
 public interface KeyOperations {
     /** How many objects {@link #importObjects} accepts at once. */
     int MAX_IMPORTED = 256;
@@ -76,9 +74,6 @@ public interface KeyOperations {
     /** A job after one step, and a sentence for each key that the step had to skip. */
     record JobStep(Job job, List<String> skipped) {}
 
-    /** Stores a private key, given as unencrypted PKCS#8, and its public key. */
-    KeyPairHandles importPair(long session, SecretBytes pkcs8, Template publicKey, Template privateKey);
-
     /** C_CreateObject for stored objects, all or none, in one transaction. Each gets its own audit record. */
     void importObjects(long session, List<Template> objects);
 
@@ -91,9 +86,6 @@ public interface KeyOperations {
     /** Waits until a place of {@code backup.to} has all new keys of the token, and fails after {@code backup.wait}. */
     void awaitSaved(long session);
 
-    /** Replaces a key's policy tags. */
-    void tag(long session, long key, String tags);
-
     /** For the SO: the attributes of the stored objects that match, including private ones, without secrets. */
     List<Template> find(long session, Template template);
 
@@ -105,12 +97,6 @@ public interface KeyOperations {
 
     /** Reviews the stored keys that the session can see. */
     List<Concern> review(long session);
-
-    /** Changes the state of a key and its public key. {@code reason} goes into the audit log. */
-    void changeState(long session, long key, Transition transition, String reason);
-
-    /** Creates the next version of the key with this label, retires the others, and returns the new key's handle. */
-    long rotate(long session, String label, String reason);
 
     /** Creates a job, or returns the unfinished one with the same order. */
     Job startJob(long session, JobOrder order);

@@ -187,7 +187,4 @@ public interface NamedKeyOperations {
         /** How long before that a warning is due. Users need time to fetch the renewed certificate. */
         public static final Duration NOTICE = Duration.ofDays(30);
     }
-
-    /** Those of the keys that have been neither retired nor revoked, the earliest first. It needs no login. */
-    List<OpenPgpExpiry> openPgpExpiries(long session);
 }

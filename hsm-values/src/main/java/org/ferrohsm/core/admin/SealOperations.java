@@ -18,10 +18,6 @@ public interface SealOperations {
 
     /** Whether the store is still waiting for one of its seals. */
     record Status(boolean sealed, List<Seal> seals) {
-        /** Whether the only seal is the key in {@code seal.key.file}. */
-        public boolean hasOnlyDefaultSeal() {
-            return seals.size() == 1 && seals.get(0).name().equals("default");
-        }
 
         /** What is wrong with this combination of seals. A key file needs no second seal, because it can be copied. */
         public Optional<Weakness> weakness() {

@@ -72,9 +72,6 @@ public interface StoreOperations {
     /** Removes from the store's files what any process has erased, and returns {@link #remnants}. */
     Optional<String> flush();
 
-    /** A key that a KMIP client has made, and that is in no backup. */
-    record UnsavedKey(UUID id, String client, String label) {}
-
     /** A place of {@code backup.to}. {@code isBesideStore} says that it is on the store's own file system, and {@code notices} are about chains that only the owner can delete. */
     record BackupPlace(
             String name,
@@ -87,21 +84,11 @@ public interface StoreOperations {
      * The private and secret keys of all tokens that are in no backup.
      *
      * @param since when the oldest was stored, in milliseconds since 1970
-     * @param named the newest 20 of those that KMIP clients have made
      * @param waits whether new keys wait for a place
      */
-    record Unsaved(
-            long keys,
-            Optional<Long> since,
-            long ofKmipClients,
-            List<UnsavedKey> named,
-            boolean waits,
-            List<BackupPlace> places) {}
+    record Unsaved(long keys, Optional<Long> since, long ofKmipClients, boolean waits, List<BackupPlace> places) {}
 
-    /** For anybody, but only officers are told which keys they are. */
-    Unsaved unsaved();
-
-    /** The same without names of keys, for a client with the right {@code monitor}. */
+    /** Counts the keys that are in no backup, for a client with the right {@code monitor}. */
     Unsaved monitorUnsaved(String credential);
 
     /** For anybody: gives a place of {@code backup.to} two seconds to save all changes of keys and rights, and returns a warning if none has. */

@@ -151,14 +151,6 @@ public final class AttributeSet {
             return put(type, AttributeValue.of(value));
         }
 
-        public Builder putIfAbsent(long type, AttributeValue value) {
-            int at = find(types, size, type);
-            if (at < 0) {
-                insert(-at - 1, type, value);
-            }
-            return this;
-        }
-
         public Builder putAll(AttributeSet other) {
             for (int i = 0; i < other.size; i++) {
                 put(other.types[i], other.values[i]);

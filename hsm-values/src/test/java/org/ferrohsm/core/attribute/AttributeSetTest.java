@@ -21,13 +21,8 @@ class AttributeSetTest {
         AttributeSet.Builder builder = AttributeSet.builder();
         for (int i = 0; i < types.size(); i++) {
             AttributeValue value = AttributeValue.of((long) i);
-            if (i % 3 == 0) {
-                model.putIfAbsent(types.get(i), value);
-                builder.putIfAbsent(types.get(i), value);
-            } else {
-                model.put(types.get(i), value);
-                builder.put(types.get(i), value);
-            }
+            model.put(types.get(i), value);
+            builder.put(types.get(i), value);
         }
         AttributeSet set = builder.build();
         assertEquals(

@@ -13,6 +13,7 @@ import java.util.concurrent.Phaser;
 import java.util.function.Consumer;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.NamedChange;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmRuntime;
@@ -83,7 +84,8 @@ final class Operations {
                                 Template.builder().put(Cka.CKA_LABEL, "signer").build());
             case CREATE_TOGETHER -> createInThreads();
             case PIN_CHANGE -> session().setPin(pin(OLD_PIN), pin(NEW_PIN));
-            case ROTATE -> tokens().administration().keys().rotate(session().handle(), "signer", "");
+            case ROTATE ->
+                tokens().administration().named().apply(session().handle(), NamedChange.rotate("signer"), "");
             case IMPORT ->
                 commands.run(
                         "import softhsm --softhsm-pin env:OLD --pin env:NEW",

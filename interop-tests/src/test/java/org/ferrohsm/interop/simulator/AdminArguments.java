@@ -24,7 +24,6 @@ import org.ferrohsm.core.admin.CallTerms;
 import org.ferrohsm.core.admin.ChangeOperations;
 import org.ferrohsm.core.admin.ClientOperations;
 import org.ferrohsm.core.admin.FileInput;
-import org.ferrohsm.core.admin.GovernanceOperations.Enrollment;
 import org.ferrohsm.core.admin.IssuerOperations;
 import org.ferrohsm.core.admin.KeyAction;
 import org.ferrohsm.core.admin.KeyOperations;
@@ -144,18 +143,16 @@ final class AdminArguments {
 
     /** A value whose fields depend on each other is built whole, and any other field by field. */
     private Object structure(Class<?> type, String name) {
-        Enrollment person = world.setup.enrollment(dice.pick("person", Prepared.PEOPLE));
+        PersonKey person = world.setup.enrollment(dice.pick("person", Prepared.PEOPLE));
         return switch (type.getSimpleName()) {
-            case "Enrollment" ->
-                new Enrollment(
+            case "PersonKey" ->
+                new PersonKey(
                         dice.chance("other-name", 20) ? dice.word("name", "eve", "mal", "No Name") : person.name(),
                         dice.chance("second-key", 20) ? "eve" : person.person(),
                         dice.chance("short-key", 10) ? new byte[31] : person.key(),
                         dice.chance("no-group", 10) ? List.of() : person.groups(),
-                        person.accounts());
-            case "PersonKey" ->
-                new PersonKey(
-                        person.name(), person.person(), person.key(), person.groups(), person.accounts(), List.of());
+                        person.accounts(),
+                        List.of());
             case "NamedChange" -> change();
             case "Conditions" -> ServiceOperations.Conditions.NONE;
             case "CallTerms" -> CallTerms.of("", dice.chance("mayAsk", 90));

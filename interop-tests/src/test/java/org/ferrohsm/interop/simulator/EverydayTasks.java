@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.ferrohsm.core.admin.GovernanceOperations.Enrollment;
 import org.ferrohsm.core.admin.PeopleOperations.PersonKey;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.governance.approval.Verdict;
@@ -47,7 +46,7 @@ final class EverydayTasks {
     }
 
     private static String options(World world, String name) {
-        Enrollment person = world.setup.enrollment(name);
+        PersonKey person = world.setup.enrollment(name);
         return " --group %s --account %s --public %s"
                 .formatted(
                         String.join(",", person.groups()),

@@ -8,9 +8,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.ferrohsm.core.admin.GovernanceOperations.Enrollment;
 import org.ferrohsm.core.admin.KeyType;
 import org.ferrohsm.core.admin.KeyUsage;
+import org.ferrohsm.core.admin.PeopleOperations.PersonKey;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.session.Caller;
 
@@ -92,14 +92,14 @@ final class Setup {
         return dice.chance("six-people", 35) ? Prepared.PEOPLE : List.of("ann", "bob", "eve");
     }
 
-    Enrollment enrollment(String voter) {
+    PersonKey enrollment(String voter) {
         String person = Authenticator.personOf(voter);
         List<String> groups = people().size() == 3
                 ? List.of("admins", "officers", "release")
                 : List.of("ann", "bob", "eve").contains(person) ? List.of("release") : List.of("admins", "officers");
         String account =
                 person.equals("eve") ? Account.EVE.id() : Caller.accountOf(5000L + Prepared.PEOPLE.indexOf(person));
-        return new Enrollment(voter, person, Prepared.publicKey(voter), groups, List.of(account));
+        return new PersonKey(voter, person, Prepared.publicKey(voter), groups, List.of(account), List.of());
     }
 
     /** The profile strict forbids two curves. */
@@ -122,7 +122,7 @@ final class Setup {
         Prepared.VOTERS.stream()
                 .filter(voter ->
                         Authenticator.isPasskey(voter) ? dice.chance("passkeys", 80) : people().contains(voter))
-                .forEach(voter -> officer.admin.governance().enroll(officer.session(), enrollment(voter)));
+                .forEach(voter -> officer.admin.people().enroll(officer.session(), List.of(enrollment(voter))));
         Tasks.generate(world, "release").required();
         if (dice.chance("orders", 50)) {
             Tasks.generate(world, "orders");

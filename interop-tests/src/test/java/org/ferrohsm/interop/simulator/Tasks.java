@@ -17,9 +17,9 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.ferrohsm.core.admin.GovernanceOperations.Enrollment;
 import org.ferrohsm.core.admin.KeyOperations;
 import org.ferrohsm.core.admin.KeyUsage;
+import org.ferrohsm.core.admin.PeopleOperations.PersonKey;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.crypto.object.KeyState;
@@ -419,7 +419,7 @@ final class Tasks {
     }
 
     private static Outcome enroll(World world, Dice dice) {
-        Enrollment person = world.setup.enrollment(dice.pick("person", Prepared.PEOPLE));
+        PersonKey person = world.setup.enrollment(dice.pick("person", Prepared.PEOPLE));
         return world.honest.run("approver enroll %s --group %s --account %s --public %s"
                 .formatted(
                         person.name(),

@@ -26,7 +26,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.ferrohsm.core.admin.Administration;
-import org.ferrohsm.core.admin.GovernanceOperations;
 import org.ferrohsm.core.admin.KeyAction;
 import org.ferrohsm.core.admin.OpenPgpChange;
 import org.ferrohsm.core.admin.local.LocalAdministration;
@@ -178,8 +177,7 @@ class AdminOperationTest {
             case "SecretBytes" -> pin();
             case "Template" -> Template.builder().put(Cka.CKA_LABEL, "key").build();
             case "Optional" -> Optional.empty();
-            case "Enrollment" ->
-                new GovernanceOperations.Enrollment("ann", "ann", new byte[32], List.of("board"), List.of());
+
             case "List" -> List.of();
             case "OpenPgpChange" -> new OpenPgpChange.AddUserId("Ann");
             case "KeyAction" -> new KeyAction.Rotate(true);

@@ -11,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -185,7 +184,7 @@ class ApprovalsTest extends SiteTest {
     @Test
     void granting_access_needs_approval_and_removing_it_does_not() {
         approved(() -> site.admin.clients().put(site.so, Site.ownedByOlga("new", "*"), false));
-        approved(() -> site.admin.clients().createCredential(site.so, "new", false, 1, Optional.empty()));
+        approved(() -> site.admin.clients().createCredential(site.so, "new", 1));
         approved(() -> site.admin
                 .issuers()
                 .create(site.so, new IssuerSettings("id", "https://id.example", "ES256", List.of("a"), 60, 600, 60)));

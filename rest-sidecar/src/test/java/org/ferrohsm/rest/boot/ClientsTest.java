@@ -74,10 +74,8 @@ class ClientsTest extends SiteTest {
 
     @Test
     void a_credential_expires() {
-        Web brief = site.with(site.admin
-                .clients()
-                .createCredential(site.so, "all", false, 1, Optional.empty())
-                .secret());
+        Web brief = site.with(
+                site.admin.clients().createCredential(site.so, "all", 1).secret());
         brief.get("whoami").expect(200);
         site.pass(Duration.ofDays(1));
         brief.get("whoami").expect(401);
@@ -90,10 +88,8 @@ class ClientsTest extends SiteTest {
                 .get("whoami")
                 .expect(401);
         site.with(all.token().replaceFirst("_[0-9]+_", "_77_")).get("whoami").expect(401);
-        String kept = site.admin
-                .clients()
-                .createCredential(site.so, "all", true, 9, Optional.of("uid:990"))
-                .secret();
+        String kept =
+                site.credentialWithoutIdentity("all", 9, Optional.of("uid:990")).secret();
         site.with(kept).get("whoami").expect(401);
         site.with(kept.replace("fhsc_", "fhsm_")).get("whoami").expect(401);
         Site.assertFault(
@@ -108,7 +104,7 @@ class ClientsTest extends SiteTest {
     void only_an_owner_or_the_so_creates_credentials() {
         Function<Session, String> create = session -> site.as(session.application())
                 .clients()
-                .createCredential(session.handle(), "all", false, 9, Optional.empty())
+                .createCredential(session.handle(), "all", 9)
                 .secret();
         assertEquals(
                 "all", site.with(create.apply(site.user("olga"))).get("whoami").text("name"));

@@ -211,10 +211,8 @@ class GovernedNamesTest extends SiteTest {
         for (String name : List.of("ci", "ci2")) {
             approved(() -> site.admin.clients().put(site.so, Site.ownedByOlga(name, "*", Right.SIGN), false));
             List<Web> client = new ArrayList<>();
-            approved(() -> client.add(site.with(site.admin
-                    .clients()
-                    .createCredential(site.so, name, false, 1, Optional.empty())
-                    .secret())));
+            approved(() -> client.add(site.with(
+                    site.admin.clients().createCredential(site.so, name, 1).secret())));
             requests.add(client.get(0).post("keys/asked/sign", "{'data':''}").text("request"));
         }
         site.admin.clients().remove(site.so, "ci");

@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.ferrohsm.core.admin.ClientOperations.Right;
-import org.ferrohsm.core.admin.GovernanceOperations.Enrollment;
 import org.ferrohsm.core.admin.PeopleOperations;
 import org.ferrohsm.core.admin.PeopleOperations.InvitationInfo;
 import org.ferrohsm.core.admin.PeopleOperations.KeyKind;
+import org.ferrohsm.core.admin.PeopleOperations.PersonKey;
 import org.ferrohsm.core.fault.Fault;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -159,8 +159,10 @@ class InvitationsTest {
     @Test
     void removing_a_person_ends_their_invitation() {
         site.admin
-                .governance()
-                .enroll(site.so, new Enrollment("ann", "ann", ann.fileKey(), List.of("board"), List.of()));
+                .people()
+                .enroll(
+                        site.so,
+                        List.of(new PersonKey("ann", "ann", ann.fileKey(), List.of("board"), List.of(), List.of())));
         ann.handInPasskey().expect(200);
         people.confirm(site.so, "ann", ann.passkeyFingerprint());
         site.admin.governance().removeApprover(site.so, "ann");

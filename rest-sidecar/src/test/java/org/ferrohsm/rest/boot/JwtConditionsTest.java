@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.ferrohsm.core.admin.ClientOperations.Identity;
+import org.ferrohsm.core.admin.CredentialOperations.FileForm;
 import org.ferrohsm.core.fault.HsmException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -142,8 +143,15 @@ class JwtConditionsTest {
     void a_star_that_an_earlier_release_has_stored_stays_a_star() throws IOException {
         site.client("old", "*");
         String secret = site.admin
-                .clients()
-                .createCredentialFor(site.so, "old", Identity.ofJwt(OTHER, "v*", "hsm"), 1, "uid:990")
+                .credentials()
+                .create(
+                        site.so,
+                        "old",
+                        Identity.ofJwt(OTHER, "v*", "hsm"),
+                        List.of(),
+                        1,
+                        "uid:990",
+                        new FileForm(".jwt", "", ""))
                 .secret();
         Files.writeString(Files.createDirectories(folder.resolve("clients")).resolve("old.jwt"), """
                 {"ferrohsm-jwt-credential": 1, "issuer": "%s", "subject": "v*", "audience": "hsm", "jwks": "%s", "ca": "",

@@ -324,10 +324,7 @@ class JwtLoginTest {
 
     @Test
     void an_api_token_cannot_state_an_origin() {
-        String token = site.admin
-                .clients()
-                .createCredential(site.so, "ci", false, 1, Optional.empty())
-                .secret();
+        String token = site.admin.clients().createCredential(site.so, "ci", 1).secret();
         KeyRequest call =
                 KeyRequest.of("release", new KeyAction.Sign(new byte[1], KeyAction.Scheme.of("", false, false)));
         HsmException refusal = assertThrows(
@@ -351,9 +348,7 @@ class JwtLoginTest {
                         client,
                         jwks,
                         more,
-                        site.admin
-                                .clients()
-                                .createCredential(site.so, client, true, 2, Optional.of("uid:990"))
+                        site.credentialWithoutIdentity(client, 2, Optional.of("uid:990"))
                                 .secret()));
         site.service.refresh();
     }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.admin.NamedChange;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.ck.Cka;
@@ -62,7 +63,7 @@ class KeyApiTest extends SiteTest {
         all.create("mixed", "ed25519");
         byte[] signature = all.post("keys/mixed/sign", "{'data':'AQ=='}").bytes("signature");
         all.post("/v1/transit/keys/mixed/rotate", "{}");
-        site.runtime.lifecycle().rotate(site.user("rita"), "mixed", "");
+        site.runtime.lifecycle().named().apply(site.user("rita"), NamedChange.rotate("mixed"), "");
         assertEquals("3", all.post("keys/mixed/sign", "{'data':'AQ=='}").text("version"));
         assertTrue(all.post("keys/mixed/sign", "{'data':'AQ==','version':2}")
                 .body()

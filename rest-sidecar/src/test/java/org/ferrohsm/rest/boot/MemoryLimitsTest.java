@@ -14,7 +14,6 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.rest.http.Json;
 import org.junit.jupiter.api.AfterEach;
@@ -136,10 +135,8 @@ class MemoryLimitsTest {
 
     @Test
     void a_revoked_token_loses_the_room_that_it_had_before() throws IOException {
-        Web fresh = site.with(site.admin
-                .clients()
-                .createCredential(site.so, "greedy", false, 1, Optional.empty())
-                .secret());
+        Web fresh = site.with(
+                site.admin.clients().createCredential(site.so, "greedy", 1).secret());
         RawCall stalled = kept(new RawCall(greedy, "keys/aes/encrypt", BINARY, "Content-Length: " + 8 * MIB));
         assertEquals(100, stalled.status());
         assertEquals(

@@ -29,6 +29,9 @@ import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.core.service.KeyImport;
+import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.crypto.mechanism.family.Families;
 import org.ferrohsm.rest.tls.Pem;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -170,13 +173,9 @@ class NamedKeysTest extends SiteTest {
     @Test
     void destroying_a_ca_leaves_its_certificate_in_the_chains_of_other_keys() throws Exception {
         try (SecretBytes pkcs8 = SecretBytes.adopt(ca.getPrivate().getEncoded())) {
-            Template name = Template.builder()
-                    .put(Cka.CKA_TOKEN, true)
-                    .put(Cka.CKA_LABEL, "issuing")
-                    .build();
-            site.as(owner.session().application())
-                    .keys()
-                    .importPair(owner.session().handle(), pkcs8, name, name);
+            KeyImport.Halves halves =
+                    KeyImport.halves(Families.table(new Engines()), pkcs8, Template.EMPTY, Template.EMPTY);
+            owner.apply(NamedChange.create("issuing", halves.privateKey(), Optional.of(halves.publicKey())));
         }
         byte[] root = KeyOwner.certificate(ca.getPublic().getEncoded(), "CN=root", "CN=root", ca.getPrivate());
         owner.apply(NamedChange.certify(Target.named("issuing"), List.of(root)));

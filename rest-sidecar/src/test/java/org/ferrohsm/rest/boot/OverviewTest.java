@@ -26,7 +26,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import org.ferrohsm.core.admin.ClientOperations.NewCredential;
 import org.ferrohsm.core.admin.ClientOperations.Right;
-import org.ferrohsm.core.admin.GovernanceOperations.Enrollment;
+import org.ferrohsm.core.admin.PeopleOperations.PersonKey;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.token.BackupHistory;
 import org.junit.jupiter.api.Tag;
@@ -121,8 +121,10 @@ class OverviewTest extends OverviewSite {
     private void enrolCarl(String... groups) {
         byte[] key = HexFormat.of().parseHex("d75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a");
         site.admin
-                .governance()
-                .enroll(site.so, new Enrollment("carl-key", "carl", key, List.of(groups), List.of("uid:7")));
+                .people()
+                .enroll(
+                        site.so,
+                        List.of(new PersonKey("carl-key", "carl", key, List.of(groups), List.of("uid:7"), List.of())));
     }
 
     @Test
@@ -166,7 +168,7 @@ class OverviewTest extends OverviewSite {
 
     @Test
     void a_client_lists_its_jwt_until_the_credential_is_revoked() throws IOException {
-        NewCredential credential = site.admin.clients().createCredential(site.so, "ci", true, 30, Optional.empty());
+        NewCredential credential = site.credentialWithoutIdentity("ci", 30, Optional.empty());
         Files.writeString(Files.createDirectories(folder.resolve("clients")).resolve("ci.jwt"), """
                 {"ferrohsm-jwt-credential": 1, "issuer": "https://ci.example", "jwks": "%s", "ca": "", "subject": "repo:acme/app",
                  "audience": "hsm", "algorithms": ["RS256"], "secret": "%s"}""".formatted(
@@ -196,7 +198,7 @@ class OverviewTest extends OverviewSite {
         });
         assertTrue(all.get("system").json().has("lastBackup"));
         site.admin.clients().put(site.so, Site.ownedByOlga("brief", "*", Right.SIGN), false);
-        site.admin.clients().createCredential(site.so, "brief", false, 25, Optional.empty());
+        site.admin.clients().createCredential(site.so, "brief", 25);
         List<String> before = findings(all);
         assertFalse(before.toString().matches(".*(last backup|backed up|credential).*"), before.toString());
 
@@ -230,10 +232,8 @@ class OverviewTest extends OverviewSite {
     @Test
     void an_expired_credential_stays_in_the_metrics_and_its_first_refusal_is_logged_with_its_client() {
         site.admin.clients().put(site.so, Site.ownedByOlga("brief", "*", Right.SIGN), false);
-        Web brief = site.with(site.admin
-                .clients()
-                .createCredential(site.so, "brief", false, 1, Optional.empty())
-                .secret());
+        Web brief = site.with(
+                site.admin.clients().createCredential(site.so, "brief", 1).secret());
         site.pass(Duration.ofDays(1).minusMinutes(1));
         brief.get("keys").expect(200);
         site.pass(Duration.ofMinutes(2));

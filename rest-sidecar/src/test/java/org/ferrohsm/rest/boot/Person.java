@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import org.ferrohsm.core.admin.GovernanceOperations.Enrollment;
+import org.ferrohsm.core.admin.PeopleOperations.PersonKey;
 import org.ferrohsm.core.governance.approval.Digests;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.governance.approval.Vote;
@@ -37,18 +37,23 @@ final class Person {
         this.algorithm = algorithm;
         passkey = algorithm.generate(engines);
         id = Sha256.of(name);
-        site.admin.governance().enroll(site.so, new Enrollment(name, name, fileKey, List.of(group), List.of(accounts)));
         site.admin
-                .governance()
+                .people()
                 .enroll(
                         site.so,
-                        new Enrollment(
+                        List.of(new PersonKey(name, name, fileKey, List.of(group), List.of(accounts), List.of())));
+        site.admin
+                .people()
+                .enroll(
+                        site.so,
+                        List.of(new PersonKey(
                                 name + "-passkey",
                                 name,
                                 new Passkey(passkey.getPublic().getEncoded(), "https://hsm.example", id, false)
                                         .encode(),
                                 List.of(group),
-                                List.of(accounts)));
+                                List.of(accounts),
+                                List.of())));
     }
 
     Web.Answer vote(String request, Verdict verdict) {

@@ -200,7 +200,7 @@ class ReleaseTest extends SiteTest {
         EnrolledEvidence brief = evidence("next", next, Optional.of(site.clock.millis() + 100_000));
         assertTrue(approved(() -> clients.addEvidence(site.so, "node", brief)).contains("7=" + next));
         approved(() -> clients.put(site.so, Site.ownedByOlga("node", "*", Right.RELEASE, Right.ENCRYPT), true));
-        approved(() -> clients.createCredential(site.so, "node", false, 1, Optional.empty()));
+        approved(() -> clients.createCredential(site.so, "node", 1));
         assertEquals("next", release("enrolled", ciphertext, next).text("evidence"));
 
         site.pass(Duration.ofSeconds(100));
@@ -221,8 +221,7 @@ class ReleaseTest extends SiteTest {
         approved(() -> clients.put(site.so, Site.ownedByOlga(name, "*", Right.ENCRYPT, Right.RELEASE), false));
         approved(() -> clients.addEvidence(site.so, name, evidence("kernel", PCR, Optional.empty())));
         List<String> secret = new ArrayList<>();
-        approved(() -> secret.add(clients.createCredential(site.so, name, false, 1, Optional.empty())
-                .secret()));
+        approved(() -> secret.add(clients.createCredential(site.so, name, 1).secret()));
         Runnable widen = () -> clients.put(site.so, Site.ownedByOlga(name, "*", Right.ENCRYPT, Right.DECRYPT), true);
 
         if (way.equals("at once")) {

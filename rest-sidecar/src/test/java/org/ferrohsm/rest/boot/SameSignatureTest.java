@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.fault.HsmException;
@@ -77,10 +76,8 @@ class SameSignatureTest {
 
         site.admin.clients().remove(site.so, "ci");
         approved(() -> site.admin.clients().put(site.so, Site.ownedByOlga("ci", "*", Right.SIGN), false));
-        approved(() -> ci = site.with(site.admin
-                .clients()
-                .createCredential(site.so, "ci", false, 1, Optional.empty())
-                .secret()));
+        approved(() -> ci = site.with(
+                site.admin.clients().createCredential(site.so, "ci", 1).secret()));
 
         ci.post("keys/release/sign", "{'data':'AAAA'}").expect(202);
         other.post("keys/release/sign", "{'data':'AAAA'}").expect(200);

@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.ferrohsm.core.admin.ClientOperations.Right;
-import org.ferrohsm.core.admin.GovernanceOperations.Enrollment;
 import org.ferrohsm.core.admin.PeopleOperations.PersonKey;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Cku;
@@ -178,10 +177,16 @@ class SignInTest {
     void replacing_a_key_ends_its_sign_ins() {
         Web web = ann.signIn();
         site.admin
-                .governance()
+                .people()
                 .enroll(
                         site.so,
-                        new Enrollment("ann", "ann", new Invitee(site, "ann").fileKey(), List.of("board"), List.of()));
+                        List.of(new PersonKey(
+                                "ann",
+                                "ann",
+                                new Invitee(site, "ann").fileKey(),
+                                List.of("board"),
+                                List.of(),
+                                List.of())));
         web.get("whoami").expect(401);
     }
 
@@ -203,8 +208,10 @@ class SignInTest {
         Session officer = site.runtime.sessions().open(application, slot, Ckf.CKF_SERIAL_SESSION | Ckf.CKF_RW_SESSION);
         site.runtime.sessions().login(officer, Cku.CKU_SO, Site.pin("officer"));
         site.as(application)
-                .governance()
-                .enroll(officer.handle(), new Enrollment("ann", "ann", ann.fileKey(), List.of("board"), List.of()));
+                .people()
+                .enroll(
+                        officer.handle(),
+                        List.of(new PersonKey("ann", "ann", ann.fileKey(), List.of("board"), List.of(), List.of())));
         assertEquals("test", ann.answer(ann.challenge()).text("token"));
         Web web = site.with(
                 ann.answer(ann.challenge(), site.service.url(), "second").text("secret"));

@@ -21,13 +21,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.ferrohsm.core.admin.Administration;
 import org.ferrohsm.core.admin.ClientOperations.Client;
+import org.ferrohsm.core.admin.ClientOperations.NewCredential;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.KeyOperations.Transition;
+import org.ferrohsm.core.admin.NamedChange;
 import org.ferrohsm.core.admin.local.LocalAdministration;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.HsmConfig;
@@ -61,6 +64,7 @@ final class Site implements AutoCloseable {
     final Service service;
     final Administration admin;
     final long so;
+    private final Session officerSession;
 
     private final AtomicLong passed = new AtomicLong();
     private final AtomicLong stepped = new AtomicLong();
@@ -106,7 +110,8 @@ final class Site implements AutoCloseable {
         Application officer = runtime.newApplication("test");
         admin = new LocalAdministration(runtime, officer).operations();
         admin.tokens().initialize(slot(), pin("officer"), "test", Optional.empty());
-        so = login(officer, Cku.CKU_SO, "officer").handle();
+        officerSession = login(officer, Cku.CKU_SO, "officer");
+        so = officerSession.handle();
 
         Administration web = as(runtime.newApplication(new Caller("uid:990", 1, "serve", Caller.Privilege.CLIENT), ""));
         Administration wired = new Administration((group, type) -> encoded(web, group, type));
@@ -182,7 +187,15 @@ final class Site implements AutoCloseable {
         if (transition == Transition.RECALL) {
             key.put(KeyStatus.HIDDEN, "archived");
         }
-        runtime.lifecycle().change(user, user.access().find(key.build())[0], transition, "");
+        UUID id = user.access()
+                .open(user.access().find(key.build())[0], Fault.KEY_HANDLE_INVALID)
+                .id();
+        runtime.lifecycle().named().apply(user, NamedChange.move(NamedChange.Target.object(id), transition), "");
+    }
+
+    /** Stores a credential for the service that has no identity, as the previews did. */
+    NewCredential credentialWithoutIdentity(String client, long days, Optional<String> account) {
+        return runtime.clientServices().clients().createCredential(officerSession, client, true, days, account);
     }
 
     static SecretBytes pin(String text) {
@@ -199,9 +212,7 @@ final class Site implements AutoCloseable {
 
     Web client(Client client) {
         admin.clients().put(so, client, false);
-        return with(admin.clients()
-                .createCredential(so, client.name(), false, 366, Optional.empty())
-                .secret());
+        return with(admin.clients().createCredential(so, client.name(), 366).secret());
     }
 
     Web with(String token) {

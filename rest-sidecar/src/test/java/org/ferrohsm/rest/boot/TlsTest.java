@@ -99,9 +99,7 @@ class TlsTest {
 
     private void bind(String client, String name) throws IOException {
         site.client(client, "*");
-        String secret = site.admin
-                .clients()
-                .createCredential(site.so, client, true, 1, Optional.of("uid:990"))
+        String secret = site.credentialWithoutIdentity(client, 1, Optional.of("uid:990"))
                 .secret();
         Files.writeString(
                 folder.resolve("clients/" + client + ".credential"),

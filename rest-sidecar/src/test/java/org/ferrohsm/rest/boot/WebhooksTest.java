@@ -202,7 +202,7 @@ class WebhooksTest {
     void a_finding_that_lasts_is_told_once_again_each_week_and_when_it_gets_worse() throws IOException {
         add("json");
         site.admin.clients().put(site.so, Site.ownedByOlga("shop", "*", Right.SIGN), false);
-        site.admin.clients().createCredential(site.so, "shop", false, 10, Optional.empty());
+        site.admin.clients().createCredential(site.so, "shop", 10);
         Duration minute = Duration.ofMinutes(1);
         assertEquals(List.of(), findingsAfter(minute));
         status.set(503);
@@ -217,7 +217,7 @@ class WebhooksTest {
         assertEquals(List.of("warning shop api-token"), findingsAfter(Duration.ofDays(1)));
         assertEquals(List.of(), findingsAfter(Duration.ofDays(4)));
         assertEquals(List.of("error shop api-token"), findingsAfter(minute));
-        site.admin.clients().createCredential(site.so, "shop", false, 90, Optional.empty());
+        site.admin.clients().createCredential(site.so, "shop", 90);
         assertEquals(List.of(), findingsAfter(Duration.ofDays(8)));
     }
 

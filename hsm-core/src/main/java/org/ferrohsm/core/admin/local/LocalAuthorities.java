@@ -59,11 +59,6 @@ record LocalAuthorities(LocalAdministration hsm) implements AuthorityOperations 
     }
 
     @Override
-    public List<AuthorityStatus> inUse(long session) {
-        return hsm.services().authorities().inUse(hsm.token(session));
-    }
-
-    @Override
     public List<AuthorityStatus> monitor(String credential) {
         return hsm.asViewer(credential, viewer -> {
             viewer.require(Right.MONITOR);

@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.ferrohsm.core.access.Callers;
 import org.ferrohsm.core.admin.ClientOperations;
 import org.ferrohsm.core.admin.ClientOperations.EnrolledEvidence;
 import org.ferrohsm.core.boot.HsmRuntime;
@@ -77,14 +76,15 @@ record LocalClients(LocalAdministration hsm) implements ClientOperations {
     }
 
     @Override
-    public NewCredential createCredential(
-            long session, String client, boolean certificate, long days, Optional<String> account) {
-        return hsm.services().clients().createCredential(hsm.session(session), client, certificate, days, account);
+    public NewCredential createCredential(long session, String client, long days) {
+        return hsm.services().clients().createCredential(hsm.session(session), client, false, days, Optional.empty());
     }
 
     @Override
     public NewCredential createRemoteCredential(long session, String client, long days) {
-        return createCredential(session, client, false, days, Optional.of(CredentialInfo.REMOTE));
+        return hsm.services()
+                .clients()
+                .createCredential(hsm.session(session), client, false, days, Optional.of(CredentialInfo.REMOTE));
     }
 
     @Override
@@ -118,20 +118,6 @@ record LocalClients(LocalAdministration hsm) implements ClientOperations {
     @Override
     public void removeEvidence(long session, String client, String name) {
         hsm.services().releases().enrolments().remove(hsm.session(session), client, name);
-    }
-
-    @Override
-    public NewCredential createCredentialFor(
-            long session, String client, Identity identity, long days, String account) {
-        return createCredentialForClaims(session, client, identity, List.of(), days, account);
-    }
-
-    @Override
-    public NewCredential createCredentialForClaims(
-            long session, String client, Identity identity, List<String> claims, long days, String account) {
-        return hsm.services()
-                .clients()
-                .createCredential(hsm.session(session), client, new Callers(identity, claims), days, account);
     }
 
     @Override

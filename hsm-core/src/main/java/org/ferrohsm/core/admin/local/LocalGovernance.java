@@ -5,7 +5,6 @@ package org.ferrohsm.core.admin.local;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.UUID;
 import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.core.admin.ClientOperations.ClientInfo;
@@ -15,7 +14,6 @@ import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.Vote;
 import org.ferrohsm.core.governance.module.Message;
 import org.ferrohsm.core.governance.module.ModuleCode;
-import org.ferrohsm.core.governance.people.Approver;
 import org.ferrohsm.core.governance.policy.ApprovalTerms;
 import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
@@ -107,17 +105,6 @@ record LocalGovernance(LocalAdministration hsm) implements GovernanceOperations 
                 .map(one -> new Enrollment(
                         one.name(), one.person(), one.key(), List.copyOf(one.groups()), List.copyOf(one.accounts())))
                 .toList();
-    }
-
-    @Override
-    public void enroll(long session, Enrollment one) {
-        if (!Approver.isKey(one.key())) {
-            throw Fault.ARGUMENTS_BAD.because(
-                    "an approver's key must have " + Approver.KEY_LENGTH + " bytes, or be a valid passkey");
-        }
-        Approver approver = new Approver(
-                one.name(), one.person(), one.key(), new TreeSet<>(one.groups()), new TreeSet<>(one.accounts()));
-        service().enroll(hsm.session(session), approver);
     }
 
     @Override

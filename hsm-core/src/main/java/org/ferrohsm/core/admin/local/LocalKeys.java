@@ -3,36 +3,16 @@
 package org.ferrohsm.core.admin.local;
 
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.ferrohsm.core.admin.KeyOperations;
 import org.ferrohsm.core.admin.NamedChange;
 import org.ferrohsm.core.admin.NamedKeyOperations;
 import org.ferrohsm.core.attribute.AttributeSet;
-import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
-import org.ferrohsm.core.call.KeyPairHandles;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.core.service.KeyImport;
 
 /** Keys in this process. */
 record LocalKeys(LocalAdministration hsm) implements KeyOperations {
-    @Override
-    public KeyPairHandles importPair(long session, SecretBytes pkcs8, Template publicKey, Template privateKey) {
-        KeyImport.Halves halves = hsm.runtime().imports().halves(pkcs8, publicKey, privateKey);
-        boolean isOneStoredKey = AttributeValue.of(true).equals(privateKey.get(Cka.CKA_TOKEN))
-                && Stream.of(Cka.CKA_TOKEN, Cka.CKA_LABEL, Cka.CKA_ID)
-                        .allMatch(type -> Objects.equals(publicKey.get(type), privateKey.get(type)));
-        if (isOneStoredKey) {
-            return hsm.runtime().lifecycle().store(hsm.session(session), halves);
-        }
-        // Session objects, and halves with names of their own, are created as PKCS#11 would.
-        long secret = hsm.runtime().objects().create(hsm.session(session), halves.privateKey());
-        return new KeyPairHandles(hsm.runtime().objects().create(hsm.session(session), halves.publicKey()), secret);
-    }
-
     @Override
     public NamedKeyOperations.Plan importNamed(long session, NamedChange change) {
         return hsm.runtime()
@@ -62,11 +42,6 @@ record LocalKeys(LocalAdministration hsm) implements KeyOperations {
     }
 
     @Override
-    public void tag(long session, long key, String tags) {
-        hsm.runtime().lifecycle().retag(hsm.session(session), key, tags);
-    }
-
-    @Override
     public List<Template> find(long session, Template template) {
         return hsm.runtime().officer().find(hsm.session(session), template).stream()
                 .map(LocalKeys::template)
@@ -92,16 +67,6 @@ record LocalKeys(LocalAdministration hsm) implements KeyOperations {
                 .map(concern ->
                         new Concern(template(concern.key()), concern.kind().name()))
                 .toList();
-    }
-
-    @Override
-    public void changeState(long session, long key, Transition transition, String reason) {
-        hsm.runtime().lifecycle().change(hsm.session(session), key, transition, reason);
-    }
-
-    @Override
-    public long rotate(long session, String label, String reason) {
-        return hsm.runtime().lifecycle().rotate(hsm.session(session), label, reason);
     }
 
     @Override

@@ -10,7 +10,6 @@ import org.ferrohsm.core.admin.KeyAction;
 import org.ferrohsm.core.admin.NamedChange;
 import org.ferrohsm.core.admin.NamedKeyOperations;
 import org.ferrohsm.core.admin.NamedKeyOperations.Found;
-import org.ferrohsm.core.admin.NamedKeyOperations.OpenPgpExpiry;
 import org.ferrohsm.core.admin.NamedKeyOperations.Plan;
 import org.ferrohsm.core.admin.OpenPgpChange;
 import org.ferrohsm.core.admin.SignatureFormat;
@@ -171,11 +170,6 @@ record LocalNamedKeys(LocalAdministration hsm) implements NamedKeyOperations {
                 .certificates()
                 .change(user, privateKey(user, version), change)
                 .armored();
-    }
-
-    @Override
-    public List<OpenPgpExpiry> openPgpExpiries(long session) {
-        return hsm.runtime().files().certificates().expiries(hsm.session(session));
     }
 
     private static HsmObject privateKey(Session session, UUID version) {

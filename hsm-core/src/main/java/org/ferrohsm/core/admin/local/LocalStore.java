@@ -70,16 +70,10 @@ record LocalStore(LocalAdministration hsm) implements StoreOperations {
     }
 
     @Override
-    public Unsaved unsaved() {
-        return UnsavedViews.of(
-                hsm.runtime(), token -> hsm.application().caller().isOfficer());
-    }
-
-    @Override
     public Unsaved monitorUnsaved(String credential) {
         return hsm.asViewer(credential, caller -> {
             caller.require(ClientOperations.Right.MONITOR);
-            return UnsavedViews.of(hsm.runtime(), token -> false);
+            return UnsavedViews.of(hsm.runtime());
         });
     }
 

@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.ferrohsm.core.admin.Administration;
 import org.ferrohsm.core.admin.GovernanceOperations;
+import org.ferrohsm.core.admin.PeopleOperations;
+import org.ferrohsm.core.admin.PeopleOperations.PersonKey;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
@@ -29,14 +32,16 @@ final class Approvers {
     private static final Map<String, KeyPair> KEYS = Map.of(Policy.OFFICERS, newKey(), Policy.CUSTODIANS, newKey());
 
     private final GovernanceOperations governance;
+    private final PeopleOperations people;
     private final long session;
     private final Clock clock;
 
     /** The groups that have approved each request, until it is used. */
     private final Map<UUID, Set<String>> approved = new HashMap<>();
 
-    Approvers(GovernanceOperations governance, long session, Clock clock) {
-        this.governance = governance;
+    Approvers(Administration admin, long session, Clock clock) {
+        this.governance = admin.governance();
+        this.people = admin.people();
         this.session = session;
         this.clock = clock;
     }
@@ -51,9 +56,8 @@ final class Approvers {
 
     /** Enrols both and puts the policy in force, if the session is the security officer's. */
     void putInForce(Policy policy) {
-        KEYS.forEach((group, pair) -> governance.enroll(
-                session,
-                new GovernanceOperations.Enrollment(group, group, publicKey(pair), List.of(group), List.of())));
+        KEYS.forEach((group, pair) -> people.enroll(
+                session, List.of(new PersonKey(group, group, publicKey(pair), List.of(group), List.of(), List.of()))));
         try {
             governance.applyPolicy(session, policy.text());
         } catch (HsmException e) {

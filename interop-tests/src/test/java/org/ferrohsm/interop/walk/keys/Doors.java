@@ -32,7 +32,7 @@ final class Doors implements AutoCloseable {
         java = new JavaDoor(site.node, kind);
         rest = new HttpDoor(web, kind, false);
         kmip = new KmipDoor(site.connectKmip());
-        approvers = new Approvers(raw.cryptoki.administration().governance(), raw.session.handle(), site.clock);
+        approvers = new Approvers(raw.cryptoki.administration(), raw.session.handle(), site.clock);
         wrappedCargo = raw.wrappedCargo();
     }
 

@@ -60,7 +60,7 @@ final class Site implements AutoCloseable {
             try (Cryptoki cryptoki = node.connect()) {
                 Session officer = cryptoki.open(0);
                 officer.login(Cku.CKU_SO, TestTokens.pin(Node.SO_PIN));
-                new Approvers(cryptoki.administration().governance(), officer.handle(), clock).putInForce(policy);
+                new Approvers(cryptoki.administration(), officer.handle(), clock).putInForce(policy);
             }
         }
         return web;

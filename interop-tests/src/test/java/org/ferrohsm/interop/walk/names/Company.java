@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.admin.GovernanceOperations;
+import org.ferrohsm.core.admin.PeopleOperations.PersonKey;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.TestTokens;
 import org.ferrohsm.core.call.MechanismCall;
@@ -113,11 +114,13 @@ final class Company implements AutoCloseable {
         before.accept(this);
         guest = other.open(0);
         guest.login(Cku.CKU_SO, TestTokens.pin(Node.SO_PIN));
-        GovernanceOperations governance = other.administration().governance();
-        APPROVERS.forEach((name, pair) -> governance.enroll(
-                guest.handle(),
-                new GovernanceOperations.Enrollment(
-                        name, name, publicKey(pair), List.of("admins", "release"), List.of())));
+
+        APPROVERS.forEach((name, pair) -> other.administration()
+                .people()
+                .enroll(
+                        guest.handle(),
+                        List.of(new PersonKey(
+                                name, name, publicKey(pair), List.of("admins", "release"), List.of(), List.of()))));
         guest.logout();
         Path file = node.write("policy.json", policy.getBytes(UTF_8));
         approved(() -> node.asOfficer("policy apply {} --token slot:0", file)).succeeded();

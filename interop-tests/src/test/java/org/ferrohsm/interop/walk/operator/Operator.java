@@ -14,7 +14,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
@@ -180,7 +179,7 @@ final class Operator {
         return keeping(asks(() -> site.as(
                 login,
                 (hsm, session) -> hsm.clients()
-                        .createCredential(session.handle(), client, false, 30, Optional.empty())
+                        .createCredential(session.handle(), client, 30)
                         .secret())));
     }
 

@@ -13,10 +13,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.ferrohsm.core.admin.ClientOperations.Identity;
 import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.admin.CredentialOperations.FileForm;
 import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.RequestWording;
 import org.ferrohsm.core.governance.approval.Verdict;
@@ -111,7 +111,7 @@ class PinsAndCredentialsTest {
         return site.as(
                 login,
                 (hsm, session) -> hsm.clients()
-                        .createCredential(session.handle(), client, false, 30, Optional.empty())
+                        .createCredential(session.handle(), client, 30)
                         .secret());
     }
 
@@ -119,9 +119,15 @@ class PinsAndCredentialsTest {
         Identity identity = Identity.ofJwt("https://ci.example", subject, "hsm");
         return site.as(
                 login,
-                (hsm, session) -> hsm.clients()
-                        .createCredentialForClaims(
-                                session.handle(), client, identity, List.of(claims), 30, site.account)
+                (hsm, session) -> hsm.credentials()
+                        .create(
+                                session.handle(),
+                                client,
+                                identity,
+                                List.of(claims),
+                                30,
+                                site.account,
+                                new FileForm(".jwt", "", ""))
                         .secret());
     }
 

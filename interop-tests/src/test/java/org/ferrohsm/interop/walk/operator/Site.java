@@ -25,7 +25,7 @@ import org.ferrohsm.client.Session;
 import org.ferrohsm.core.admin.Administration;
 import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.admin.ClientOperations.Right;
-import org.ferrohsm.core.admin.GovernanceOperations;
+import org.ferrohsm.core.admin.PeopleOperations.PersonKey;
 import org.ferrohsm.core.boot.TestTokens;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.governance.approval.Request;
@@ -83,11 +83,11 @@ final class Site implements AutoCloseable {
         user = cryptoki.open(0);
         user.login(TestTokens.pin(Node.PIN));
         APPROVERS.forEach((name, pair) -> as(SO, (hsm, session) -> {
-                    hsm.governance()
+                    hsm.people()
                             .enroll(
                                     session.handle(),
-                                    new GovernanceOperations.Enrollment(
-                                            name, name, publicKey(pair), List.of("all"), List.of()));
+                                    List.of(new PersonKey(
+                                            name, name, publicKey(pair), List.of("all"), List.of(), List.of())));
                     return "";
                 })
                 .succeeded());

@@ -4,7 +4,6 @@ package org.ferrohsm.interop.walk.operator;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -34,7 +33,7 @@ final class WaysBack {
         expiredCredential = site.as(
                         Site.SO,
                         (hsm, session) -> hsm.clients()
-                                .createCredential(session.handle(), "db1", false, 1, Optional.empty())
+                                .createCredential(session.handle(), "db1", 1)
                                 .secret())
                 .succeeded()
                 .result();

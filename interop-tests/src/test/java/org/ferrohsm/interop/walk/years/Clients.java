@@ -23,6 +23,7 @@ import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.admin.ClientOperations.Identity;
 import org.ferrohsm.core.admin.ClientOperations.NewCredential;
 import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.admin.CredentialOperations.FileForm;
 import org.ferrohsm.core.admin.IssuerOperations;
 import org.ferrohsm.core.admin.IssuerOperations.IssuerSettings;
 import org.ferrohsm.core.admin.IssuerOperations.JwtRequest;
@@ -100,23 +101,28 @@ final class Clients {
         random.nextBytes(fingerprint);
         long end = server.clock.instant().plus(Duration.ofDays(Decade.life(12))).toEpochMilli();
         NewCredential next = server.withVotes(() -> switch (form) {
-            case "api-token" -> clients.createCredential(officer, form, false, Decade.life(2), Optional.empty());
+            case "api-token" -> clients.createCredential(officer, form, Decade.life(2));
             case "remote" -> clients.createRemoteCredential(officer, form, Decade.life(11));
             case "kmip" ->
                 clients.createKmipCredential(
                         officer, form, HexFormat.of().formatHex(fingerprint), end, server.account());
-            case "jwt" ->
-                clients.createCredentialFor(
-                        officer,
-                        form,
-                        Identity.ofJwt("https://ci.example", "build", "hsm"),
-                        Decade.life(11),
-                        server.account());
-            default ->
-                clients.createCredentialFor(
-                        officer, form, Identity.ofCertificate("dns:app.example"), Decade.life(11), server.account());
+            case "jwt" -> keptByService(form, Identity.ofJwt("https://ci.example", "build", "hsm"), ".jwt");
+            default -> keptByService(form, Identity.ofCertificate("dns:app.example"), ".credential");
         });
         Optional.ofNullable(present.put(form, next)).ifPresent(old -> replaced.put(old, form));
+    }
+
+    private NewCredential keptByService(String client, Identity identity, String extension) {
+        return server.owner()
+                .credentials()
+                .create(
+                        server.officer(),
+                        client,
+                        identity,
+                        List.of(),
+                        Decade.life(11),
+                        server.account(),
+                        new FileForm(extension, "", ""));
     }
 
     void revoke(String form, String id) {

@@ -162,7 +162,12 @@ final class Keys {
     }
 
     private void verifyList() throws GeneralSecurityException {
-        String id = server.owner().authorities().inUse(server.officer()).get(0).id();
+        String id = server.asUser()
+                .authorities()
+                .status(
+                        server.user().handle(),
+                        object(Cko.CKO_PRIVATE_KEY, "devices").id())
+                .id();
         byte[] der = server.service().authorities().published(id).orElseThrow();
         X509CRL list = (X509CRL) CertificateFactory.getInstance("X.509").generateCRL(new ByteArrayInputStream(der));
         Instant now = server.clock.trueTime();
