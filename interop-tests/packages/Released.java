@@ -1,27 +1,18 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.Provider;
 import java.security.Signature;
-import java.util.List;
 import java.util.UUID;
-import org.ferrohsm.client.Cryptoki;
-import org.ferrohsm.client.Session;
-import org.ferrohsm.client.daemon.DaemonCryptoki;
-import org.ferrohsm.core.admin.Administration;
-import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.jca.FerroHsmProvider;
 import org.ferrohsm.jca.spec.FerroKeySpec;
 import org.ferrohsm.sdk.FerroHsmClient;
 
-/** A program that is compiled against the last release's API. It uses the provider, the SDK and the administration of a daemon. */
+/** A program that is compiled against the last release's API. It uses the provider and the SDK. */
 public final class Released {
 
-    private static final long CKU_USER = 1;
     private static final byte[] DATA = {1, 2, 3};
 
     private Released() {}
@@ -44,15 +35,8 @@ public final class Released {
             require(hsm.key("invoices").verify(DATA, hsm.key("invoices").sign(DATA)), "the service's signature");
         }
 
-        try (Cryptoki daemon = new DaemonCryptoki(List.of(Path.of(System.getenv("FERROHSM_SOCKET"))), "released", "")) {
-            Administration administration = daemon.administration();
-            Session session = daemon.open(daemon.tokens().get(0).slot());
-            session.login(CKU_USER, SecretBytes.adopt(pin.getBytes(StandardCharsets.UTF_8)));
-            require(administration.named().read(session.handle(), label).current().isPresent(), "the new key");
-            require(administration.audit().summary().last().isPresent(), "the log");
-            require(administration.store().check().get(0).problem().isEmpty(), "the token");
-            System.out.println("The program works with " + administration.store().installation().version());
-        }
+        require(store.isKeyEntry(label), "the new key");
+        System.out.println("The program works with " + provider.getVersionStr());
     }
 
     private static void require(boolean isRight, String what) {

@@ -30,7 +30,7 @@ cp "$here/inside.sh" "$here/client.sh" "$here/released.sh" "$root/"
 # No package has the SDK, so its classes lie beside the program.
 javac=("$("$project/scripts/build-java.sh")/bin/javac" --release 17 -encoding UTF-8 -d "$root/classes")
 annotations=$(echo "$project"/dist/lib/java/jspecify-*.jar)
-"${javac[@]}" -cp "$annotations:$project/interop-tests/src/test/resources/released/1.1.0/api.jar" "$here/Released.java"
+"${javac[@]}" -cp "$annotations:$project/interop-tests/src/test/resources/released/1.2.0/api.jar" "$here/Released.java"
 find "$project/sdk/java/client/src/main/java" -name '*.java' -exec "${javac[@]}" -cp "$annotations" {} +
 sed -n '/^## A first signature/,/^```$/p' "$project/README.md" | sed '1,/^```sh/d; $d' >"$root/first-signature.sh"
 # With namespaces of its own, no mount and no process outlives the test.

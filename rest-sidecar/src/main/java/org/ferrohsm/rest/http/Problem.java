@@ -127,7 +127,8 @@ public final class Problem extends RuntimeException {
             case OPERATION_ACTIVE -> new Problem(409, "conflict", detail);
             case SAVED_STATE_INVALID -> new Problem(412, "precondition-failed", detail);
             case SESSION_COUNT -> new Problem(429, "too-many-waiting", detail);
-            case FUNCTION_NOT_SUPPORTED -> new Problem(503, "daemon-unavailable", detail);
+            case FUNCTION_NOT_SUPPORTED ->
+                new Problem(503, "daemon-unavailable", "the daemon is older than this service: upgrade and restart it");
             case DEVICE_REMOVED,
                     FUNCTION_CANCELED,
                     CRYPTOKI_NOT_INITIALIZED,
