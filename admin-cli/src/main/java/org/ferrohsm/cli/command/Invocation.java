@@ -139,7 +139,8 @@ public final class Invocation implements AutoCloseable {
 
     /** The configuration with another store, such as the one that a copy or a salvage fills. */
     public HsmConfig configWithStore(String url) {
-        return backend.configure(ConfigValues.load(surroundings(), Map.of(ConfigKey.STORE.key(), url)));
+        return backend.configure(ConfigValues.load(surroundings(), Map.of(ConfigKey.STORE.key(), url)))
+                .withFailureLog(new RemarkLog(this::remark));
     }
 
     /** Unlike {@link #config}, this also works on a network client, which can still call the HTTP service. */

@@ -49,7 +49,7 @@ public final class ClientReview {
     public List<String> logins(UUID token) {
         List<String> clauses = new ArrayList<>();
         clauses.add(
-                "approving CONFIRMS each login that is listed next, because a rollback before the migration could go unnoticed");
+                "approving CONFIRMS that the following PINs and credentials are genuine, so deny this if one is unknown");
         pinHolders(token).stream().sorted().forEach(holder -> clauses.add("a PIN of " + holder));
         collect(token, (rows, found) -> Clients.list(rows).forEach(each -> note(found, each, validIds(rows, each))))
                 .forEach((client, ids) ->

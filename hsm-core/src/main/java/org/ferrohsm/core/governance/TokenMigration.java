@@ -41,6 +41,7 @@ public final class TokenMigration {
     /**
      * What a token's migration means for its people.
      *
+     * @param sentences each of which names the token, because a store can have several
      * @param hasLostQuorum whether the approvers cannot meet the quorum that administration will need
      */
     public record Report(List<String> sentences, boolean hasLostQuorum) {}
@@ -68,7 +69,7 @@ public final class TokenMigration {
     public Report preview(StoreReader tx, TokenRow row) {
         TokenDescription token = TokenDescription.open(row, root);
         GovernanceState state = ledger.readOrBegin(tx, token.id());
-        String name = "token " + KeyWording.quoted(token.label().strip());
+        String name = "token " + KeyWording.quoted(token.label().strip()) + " in slot " + row.slot();
         List<String> sentences = new ArrayList<>();
         closing(tx, state)
                 .forEach(open -> sentences.add("The migration closes the request "
@@ -82,17 +83,19 @@ public final class TokenMigration {
         boolean isLost = !active.people().withoutPasskeys().canMeet(quorum);
         sentences.add("The " + name + " has a policy of format 1. From the migration on, these acts need " + quorum
                 + " too: " + String.join("; ", PolicyUpgrade.newlyAdministered(active.text())) + ".");
-        sentences.add(
-                (isLost ? "That quorum is LOST, because it has only these approvers: " : "That quorum is met among ")
-                        + voters(active, quorum)
-                        + ". Without it, nobody can erase the token, change a seal or prune the audit log.");
+        sentences.add("The quorum of the " + name
+                + (isLost ? " is LOST, because it has only these approvers: " : " is met among ")
+                + voters(active, quorum)
+                + ". Without it, nobody can erase the token, change a seal or prune the audit log.");
         if (active.policy().protectsNames()) {
-            sentences.add("A key that needs approval and has an OpenPGP certificate stops making bare signatures. "
+            sentences.add("In the " + name
+                    + ", a key that needs approval and has an OpenPGP certificate stops making bare signatures. "
                     + (token.profile() == Profile.COMPAT ? "With the profile compat, no new key" : "Only a clean key")
                     + " can come under a rule with approvals.");
         }
-        sentences.add("Its keys are NOT protected until that quorum has reviewed the PINs and credentials:"
-                + " run `ferrohsm policy upgrade`, and apply the result.");
+        sentences.add("The keys of the " + name
+                + " are NOT protected until that quorum has reviewed the PINs and credentials:"
+                + " run `ferrohsm policy upgrade --token slot:" + row.slot() + "`, and apply the result.");
         return new Report(sentences, isLost);
     }
 

@@ -222,6 +222,18 @@ class MigrationTest {
     }
 
     @Test
+    void a_salvage_says_what_will_need_votes_and_leaves_the_old_store_as_it_is() throws Exception {
+        unpack(LAST);
+        String salvaged = "sqlite:" + node.file("salvaged.db");
+
+        assertSays(node.run("store salvage {}", salvaged).succeeded(), "these acts need 1 of officers too");
+
+        assertEquals(1, number("PRAGMA user_version"));
+        node.useStore(salvaged);
+        assertWholeAndTightened();
+    }
+
+    @Test
     void the_doctor_names_a_token_that_is_not_migrated() throws Exception {
         unpack(LAST);
         try (Connection database = database();

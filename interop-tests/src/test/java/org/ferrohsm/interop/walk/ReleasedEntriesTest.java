@@ -102,10 +102,6 @@ class ReleasedEntriesTest {
 
     private void open(List<String> store) throws IOException {
         unpack(store);
-        startWithPlace();
-    }
-
-    private void startWithPlace() throws IOException {
         Files.deleteIfExists(VOLUME);
         Files.createSymbolicLink(VOLUME, node.file("target/released"));
         Files.writeString(
@@ -130,26 +126,6 @@ class ReleasedEntriesTest {
     void everything_is_listed_as_the_release_listed_it_and_the_log_verifies(List<String> store) throws IOException {
         open(store);
 
-        assertListedAsThen();
-    }
-
-    /** All releases have the same tables on PostgreSQL, and a copy takes the rows as they are. */
-    @ParameterizedTest
-    @FieldSource("STORES")
-    void the_same_rows_open_on_postgres(List<String> store) throws IOException {
-        unpack(store);
-        String url = PostgresServer.shared().newStore();
-        node.environment().put("FERROHSM_MODE", "embedded");
-        node.run("store copy {}", url).succeeded();
-        node.environment().remove("FERROHSM_MODE");
-        node.useStore(url);
-        startWithPlace();
-
-        assertListedAsThen();
-    }
-
-    private void assertListedAsThen() throws IOException {
-
         ((ObjectNode) facts.required("listings")).remove("approval list");
         assertEquals(
                 0, node.run("approval list --json").succeeded().json().size(), "the migration has closed the request");
@@ -162,6 +138,37 @@ class ReleasedEntriesTest {
         assertHas(json("changes"), web.get("policy/changes").succeeded().json(), "changes");
         node.asUser("job start verify").succeeded();
         node.run("audit verify --require-anchor --archive {}", PLACE).succeeded();
+    }
+
+    /**
+     * All releases have the same tables on PostgreSQL, and a copy takes the rows as they are. A node's clock must agree with the
+     * database's, so this compares only what does not depend on the date.
+     */
+    @ParameterizedTest
+    @FieldSource("STORES")
+    void the_same_rows_open_on_postgres(List<String> store) throws IOException {
+        unpack(store);
+        String url = PostgresServer.shared().newStore();
+        node.environment().put("FERROHSM_MODE", "embedded");
+        node.run("store copy {}", url).succeeded();
+        node.useStore(url);
+
+        for (String listing : List.of(
+                "key list --pin env:PIN",
+                "key list --state archived --pin env:PIN",
+                "user list",
+                "approver list",
+                "policy show")) {
+            assertHas(
+                    facts.required("listings").required(listing),
+                    node.run(listing + " --json").succeeded().json(),
+                    listing);
+        }
+        node.asUser("job start verify").succeeded();
+        node.asUser("key sign web --in {} --out {}", node.file("facts.json"), node.file("signature"))
+                .succeeded();
+        node.run("audit verify --archive {}", node.file("target/released/place"))
+                .succeeded();
     }
 
     @ParameterizedTest
