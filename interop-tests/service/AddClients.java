@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.ferrohsm.client.daemon.DaemonCryptoki;
 import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.admin.ClientOperations.Right;
@@ -20,7 +19,7 @@ public class AddClients {
             for (int i = 0; i < Integer.parseInt(arguments[1]); i++) {
                 String name = "build-" + i;
                 clients.put(session.handle(), new Client(name, List.of("olga"), List.of(Right.values()), List.of("*"), issuers, List.of()), false);
-                System.out.println(clients.createCredential(session.handle(), name, false, 90, Optional.empty()).secret());
+                System.out.println(clients.createCredential(session.handle(), name, 90).secret());
             }
         }
     }
