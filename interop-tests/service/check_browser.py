@@ -190,6 +190,7 @@ def vote_too_late():
 def change_the_policy():
     policy = json.loads((machine.home / "policy.json").read_text())
     policy["version"] = 2
+    policy["administration"]["except"] = ["rotate"]
     policy["rules"][0]["use-within"] = "PT15M"
     policy["rules"] += [
         {"name": "keep", "keys": {"tags": ["release"]}, "operations": ["destroy", "export"], "effect": "deny"},
