@@ -68,7 +68,7 @@ def lose_uses(database, machine, load):
         pass
     promoted = time.monotonic()
     load.await_more()
-    machine.run("ferrohsm doctor", says="went on without")
+    assert "went on without" in machine.check_health()
     load.await_more()
     return f"after lost uses, keys were back in {load.away(promoted):.1f} s"
 
@@ -115,5 +115,6 @@ def loss():
                 uses = lose_uses(database, machine, load)
                 database.rebuild_standby()
                 changes = lose_changes(database, machine, load, nodes)
-            machine.sh("ferrohsm audit anchor; ferrohsm audit verify --require-anchor; ferrohsm doctor")
+            machine.sh("ferrohsm audit anchor; ferrohsm audit verify --require-anchor")
+            machine.check_health()
     return f"{uses}; {changes}"

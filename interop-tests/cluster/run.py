@@ -242,7 +242,7 @@ def replacement():
     machine.sh("install -D -m 600 .config/ferrohsm/seal.key elsewhere/.config/ferrohsm/seal.key")
     new = Node(machine, "new", database.url(), HOME=f"{machine.home}/elsewhere")
     with new.shell():
-        machine.sh("ferrohsm doctor")
+        machine.check_health()
     Client(new).expect("use inherited")
     new.kill()
     return "the lost node is locked out, another took the new password without a restart, and a new one needed only the seal key"

@@ -193,6 +193,12 @@ class Machine(Home):
         session.headers["Authorization"] = token and "Bearer " + token
         return session
 
+    def check_health(self):
+        """Returns what `doctor` says. Its only errors must be those of the policy of `govern`, which is too weak to protect a key."""
+        findings = self.execute("ferrohsm doctor", 15).stdout
+        assert all(line.split()[2] == "protection" for line in findings.splitlines() if line.startswith("ERROR")), findings
+        return findings
+
     def govern(self, **rule):
         """Puts keys with the tag "release" under a rule. The approver "officer" administers the policy."""
         (self.home / "policy.json").write_text(json.dumps({
