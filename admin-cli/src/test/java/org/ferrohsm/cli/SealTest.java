@@ -28,6 +28,7 @@ class SealTest extends SealCommands {
         byte[] first = entry();
         assertEquals(2, first[0]);
         run(0, "seal add spare --type file");
+        assertEquals(2, entry()[0]);
         assertTrue(entry().length > first.length);
         assertTrue(run(2, "seal rotate spare").contains("is never overwritten"));
         run(0, "seal remove spare --yes");

@@ -132,15 +132,18 @@ public final class Invocation implements AutoCloseable {
                     "`remote` or FERROHSM_REMOTE names " + values.remote().get()
                             + ", so this machine is a network client: run this command on a node, or remove that setting");
         }
-        HsmConfig config = backend.configure(values).withFailureLog(new RemarkLog(this::remark));
+        HsmConfig config = configure(values);
         Invocation holder = shell == null || options.secrets.isGiven() ? this : shell;
         return holder.options.secrets.isGiven() ? config.withSecrets(holder::secrets) : config;
     }
 
     /** The configuration with another store, such as the one that a copy or a salvage fills. */
     public HsmConfig configWithStore(String url) {
-        return backend.configure(ConfigValues.load(surroundings(), Map.of(ConfigKey.STORE.key(), url)))
-                .withFailureLog(new RemarkLog(this::remark));
+        return configure(ConfigValues.load(surroundings(), Map.of(ConfigKey.STORE.key(), url)));
+    }
+
+    private HsmConfig configure(ConfigValues values) {
+        return backend.configure(values).withFailureLog(new RemarkLog(this::remark));
     }
 
     /** Unlike {@link #config}, this also works on a network client, which can still call the HTTP service. */

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -22,16 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
-import org.ferrohsm.audit.failure.FailureLog;
 import org.ferrohsm.audit.log.AuditLog;
-import org.ferrohsm.audit.record.AuditAction;
-import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.ledger.GovernanceState;
-import org.ferrohsm.core.governance.ledger.GovernanceTime;
-import org.ferrohsm.core.governance.ledger.Ledger;
+import org.ferrohsm.core.fixture.RecordingFailureLog;
+import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
-import org.ferrohsm.platform.Host;
 import org.ferrohsm.store.Stores;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -56,7 +50,7 @@ class StoreMigrationTest {
         config = HsmConfig.load(
                         Map.of("HOME", folder.toString()),
                         Map.of("store", "sqlite:" + folder.resolve("store.db"), "seal.key.file", sealKey.toString()))
-                .withFailureLog(new Told());
+                .withFailureLog(new RecordingFailureLog(told));
 
         // Only a store with today's number can be written to. Its token stays unmigrated.
         Stores.migrate(config.store(), List.of(), tx -> true);
@@ -73,13 +67,9 @@ class StoreMigrationTest {
                         StoreOpener.unseal(config, Stores.open(config.store()), config.unsealer(), System::nanoTime);
                 AuditLog audit =
                         AuditLog.open(store, config.auditSettings(store.innerKey(), CLOCK, System::nanoTime, random))) {
-            Ledger ledger = new Ledger(
-                    store.innerKey(), audit, new GovernanceTime(CLOCK, System::nanoTime, Host.boot()), random);
+            RootKey root = store.innerKey();
             store.write(tx -> {
-                GovernanceState state =
-                        ledger.readOrBegin(tx, tx.tokens().get(0).id());
-                state.put(tx, state.policy(), text.getBytes(StandardCharsets.UTF_8), new byte[Long.BYTES]);
-                ledger.save(tx, state, List.of(AuditEvent.of(AuditAction.TOKEN_CHANGE)));
+                MigratedPolicy.put(tx, tx.tokens().get(0).id(), root, audit, CLOCK, text);
                 return true;
             });
         }
@@ -114,20 +104,5 @@ class StoreMigrationTest {
 
         assertFalse(told.isEmpty());
         told.forEach(sentence -> assertTrue(sentence.contains(" in slot 0"), sentence));
-    }
-
-    private final class Told implements FailureLog {
-        @Override
-        public String failed(String work, Throwable failure) {
-            return NONE.failed(work, failure);
-        }
-
-        @Override
-        public void succeeded(String work) {}
-
-        @Override
-        public void tell(String sentence) {
-            told.add(sentence);
-        }
     }
 }
